@@ -23,7 +23,7 @@ import java.util.Optional;
  * <p>Owned by one event loop; any thread may call. Bounded: ids that were asked or heard of the longest ago are forgotten first.
  */
 public final class TransactionOwners {
-    private static final String ADDRESS = "millrace.transaction-owners";
+    static final String ADDRESS = "millrace.transaction-owners";
     private static final int MOST_IDS = 10_000;
     private static final int MAX_ID_CHARS = 1_000;
     private static final int SHOWN_CLIENT_CHARS = 200;
@@ -90,12 +90,16 @@ public final class TransactionOwners {
                 ADDRESS,
                 new JsonObject()
                         .put("id", transactionalId)
+                        .put("node", nodeId)
                         .put("client_id", now.owner().clientId())
                         .put("client_host", now.owner().clientHost())
                         .put("term", now.coordinatorEpoch()));
     }
 
     private void heard(JsonObject told) {
+        if (Integer.valueOf(nodeId).equals(told.getInteger("node"))) {
+            return; // Its own word comes back late, and would take the place of an owner that came since.
+        }
         Owner owner = new Owner(told.getString("client_id"), told.getString("client_host"));
         Seen theirs = new Seen(owner, told.getInteger("term"));
         context.runOnContext(write -> seen.merge(

@@ -14,6 +14,7 @@ import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -52,6 +53,20 @@ class TransactionOwnersTest {
         Map<String, Owner> known = of("orders", "payments");
 
         assertThat(known).containsOnly(Map.entry("orders", SHOP));
+    }
+
+    @Test
+    void doesNotBelieveItsOwnWordWhenItComesBackLate() {
+        List<Object> told = new CopyOnWriteArrayList<>();
+        vertx.eventBus().consumer(TransactionOwners.ADDRESS, message -> told.add(message.body()));
+        owners.saw("orders", new Owner("before", "10.0.0.6"));
+        owners.saw("orders", SHOP);
+        Await.until("both are told", () -> told.size() == 2);
+
+        vertx.eventBus().publish(TransactionOwners.ADDRESS, told.get(0));
+        Await.until("the first is told again", () -> told.size() == 3);
+
+        assertThat(of("orders")).containsOnly(Map.entry("orders", SHOP));
     }
 
     @Test
