@@ -172,17 +172,37 @@ public final class LogManager implements AutoCloseable {
                     + unreadable.get(topicPartition).path()
                     + " could not be opened at the start; the node's log says why. Repair it and restart the node.");
         }
-        LogDirectory directory = Collections.min(
-                online,
-                Comparator.comparingInt(candidate -> candidate.partitionCount().get()));
-        if (directory.remembers(topicPartition)) {
-            checkpoint(); // Or a crash would take the marks of a deleted log of this name for those of the new one.
+        LogDirectory directory = takePlace();
+        try {
+            if (directory.remembers(topicPartition)) {
+                checkpoint(); // Or a crash would take the marks of a deleted log of this name for those of the new one.
+            }
+            PartitionLog created = LogLoader.create(
+                    environment, topicPartition, topicId, directory.path().resolve(topicPartition.toString()), config);
+            logs.put(topicPartition, created);
+            return created;
+        } catch (IOException | RuntimeException failed) {
+            directory.partitionCount().decrementAndGet();
+            throw failed;
         }
-        PartitionLog created = LogLoader.create(
-                environment, topicPartition, topicId, directory.path().resolve(topicPartition.toString()), config);
-        directory.partitionCount().incrementAndGet();
-        logs.put(topicPartition, created);
-        return created;
+    }
+
+    /** Counts a log before it is made: several are made at once, and would all go to the same directory. */
+    private LogDirectory takePlace() {
+        while (true) {
+            LogDirectory emptiest = online.get(0);
+            int fewest = Integer.MAX_VALUE;
+            for (LogDirectory directory : online) {
+                int count = directory.partitionCount().get();
+                if (count < fewest) {
+                    emptiest = directory;
+                    fewest = count;
+                }
+            }
+            if (emptiest.partitionCount().compareAndSet(fewest, fewest + 1)) {
+                return emptiest;
+            }
+        }
     }
 
     private static void adopt(PartitionLog log, TopicId topicId) throws IOException {
