@@ -315,7 +315,7 @@ class TieringIT {
     void namesObjectsThatAreCutOrGoneAndSearchesTheRest() throws Exception {
         TopicPartition partition = topic("holed", Map.of());
         write(partition);
-        awaitLocalStart(partition);
+        awaitLocalStart(partition, 300); // Three objects at least.
         String id = admin.describeTopics(List.of("holed"))
                 .allTopicNames()
                 .get()
@@ -372,9 +372,13 @@ class TieringIT {
     }
 
     private static void awaitLocalStart(TopicPartition partition) {
+        awaitLocalStart(partition, 200);
+    }
+
+    private static void awaitLocalStart(TopicPartition partition, long behind) {
         Await.until(
                 "files are deleted",
-                () -> offset(partition, OffsetSpec.earliestLocal()).offset() > 200);
+                () -> offset(partition, OffsetSpec.earliestLocal()).offset() > behind);
     }
 
     private static ListOffsetsResultInfo offset(TopicPartition partition, OffsetSpec spec) throws Exception {

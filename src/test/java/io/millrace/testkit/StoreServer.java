@@ -3,13 +3,18 @@ package io.millrace.testkit;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** An object store that speaks S3, as a process of its own on loopback; its objects are files. Owned by one test thread. */
@@ -91,12 +96,22 @@ public final class StoreServer implements AutoCloseable {
     /** Paths of all objects in the bucket, which are their keys. */
     public List<String> keys() throws IOException {
         Path bucket = home.resolve("objects").resolve(BUCKET);
-        try (Stream<Path> files = Files.walk(bucket)) {
-            return files.filter(Files::isRegularFile)
-                    .map(file -> bucket.relativize(file).toString())
-                    .sorted()
-                    .toList();
-        }
+        SortedSet<String> keys = new TreeSet<>();
+        Files.walkFileTree(bucket, new SimpleFileVisitor<>() {
+            @Override
+            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
+                keys.add(bucket.relativize(file).toString());
+                return FileVisitResult.CONTINUE;
+            }
+
+            @Override
+            public FileVisitResult visitFileFailed(Path file, IOException failure) throws IOException {
+                return failure instanceof NoSuchFileException // A node has deleted it meanwhile.
+                        ? FileVisitResult.CONTINUE
+                        : super.visitFileFailed(file, failure);
+            }
+        });
+        return List.copyOf(keys);
     }
 
     /** The file of an object, for tests that damage or delete it. */
