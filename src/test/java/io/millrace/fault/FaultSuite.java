@@ -28,6 +28,10 @@ public final class FaultSuite {
     private static final int PARTITIONS = 6;
     private static final String NODES_OUT = "nodes.out";
     private static final int BEHIND_MEGABYTES = 500;
+
+    /** Leaves room on the disks for the other loads, and for a follower that is behind. */
+    private static final long RECORD_BYTES_MAX = 1_500_000_000;
+
     private static final Duration LONG_PAUSE = Duration.ofSeconds(60);
     private static final Duration WORTH_WATCHING = Duration.ofMinutes(15);
     private static final int CALM_PART = 3;
@@ -142,6 +146,7 @@ public final class FaultSuite {
             FaultCluster cluster, MixedLoad load, List<String> names, Duration duration, Random random)
             throws Exception {
         Duration calm = isLong(duration) ? duration.dividedBy(CALM_PART) : Duration.ZERO;
+        load.records().limitTo(RECORD_BYTES_MAX, duration);
         long endMs = WatchedLoad.nowMs() + duration.minus(calm).toMillis();
         FaultRun run = new FaultRun(cluster, load.records(), random);
         Deque<String> first = new ArrayDeque<>(names);

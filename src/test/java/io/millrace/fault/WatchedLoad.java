@@ -55,6 +55,7 @@ final class WatchedLoad implements AutoCloseable {
     private final Thread reading;
     private final @Nullable JepsenHistory forOthers;
     private volatile boolean stopping;
+    private volatile long roundNanos = ROUND_NANOS;
 
     WatchedLoad(String bootstrap, String topic, int partitionCount) {
         this(bootstrap, topic, partitionCount, null);
@@ -113,6 +114,12 @@ final class WatchedLoad implements AutoCloseable {
         reading.start();
     }
 
+    /** Writes no more than so many bytes in that time: all records are kept, to be compared at the end. */
+    void limitTo(long bytes, Duration time) {
+        long rounds = bytes / FILLER.length() / partitions.size();
+        roundNanos = Math.max(ROUND_NANOS, time.toNanos() / rounds);
+    }
+
     private void sendUntilStopped() {
         try {
             while (!stopping) {
@@ -121,7 +128,7 @@ final class WatchedLoad implements AutoCloseable {
                         send(partition);
                     }
                 }
-                LockSupport.parkNanos(ROUND_NANOS);
+                LockSupport.parkNanos(roundNanos);
             }
         } catch (RuntimeException e) {
             failures.add("the producer died: " + e);
