@@ -5,6 +5,7 @@ import io.millrace.testkit.Clients;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,19 +15,24 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
 
 /**
- * 500 records of 1 KB a second, and how long each takes to be acknowledged. A process of its own: pauses of whoever else measures would be
- * taken for those of the broker. Owned by one thread.
+ * 500 records of 1 KB a second, and how long each takes to be acknowledged and to come to a reader at the end of the log. A process of its
+ * own: pauses of whoever else measures would be taken for those of the broker. Owned by one thread.
  */
 final class SteadyProducer implements AutoCloseable {
-    /** In front of a command whose parent has the lowest priority, on its own and as a session: it gets an ordinary one. */
-    static final List<String> NOT_NICE = List.of("setsid", "nice", "-n", "-19");
+    /** In front of a command whose parent runs only while nobody else wants to: it runs as others do. */
+    static final List<String> NOT_IDLE = List.of("chrt", "--other", "0");
 
     private static final Duration PATIENCE = Duration.ofMinutes(1);
     private static final long PAUSE_NANOS = 2_000_000;
+
+    private static final String READ = "read:";
 
     private final ChildProcess process;
 
@@ -39,7 +45,7 @@ final class SteadyProducer implements AutoCloseable {
     }
 
     SteadyProducer(String bootstrap, String topic) throws IOException {
-        List<String> command = new ArrayList<>(NOT_NICE);
+        List<String> command = new ArrayList<>(NOT_IDLE);
         command.addAll(List.of(
                 ChildProcess.java(),
                 "-Xmx64m",
@@ -66,6 +72,11 @@ final class SteadyProducer implements AutoCloseable {
         return new Latency(Double.parseDouble(said[1]), Double.parseDouble(said[2]), Long.parseLong(said[3]));
     }
 
+    /** The same until the reader had them. */
+    Latency readLatency(String what) throws IOException, InterruptedException {
+        return latency(READ + what);
+    }
+
     @Override
     public void close() {
         process.close();
@@ -77,6 +88,9 @@ final class SteadyProducer implements AutoCloseable {
         Thread sender = new Thread(() -> send(args[0], args[1], now, nanos), "sender");
         sender.setDaemon(true);
         sender.start();
+        Thread reader = new Thread(() -> read(args[0], args[1], now, nanos), "reader");
+        reader.setDaemon(true);
+        reader.start();
         BufferedReader said = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         for (String line = said.readLine(); line != null; line = said.readLine()) {
             if (line.startsWith("?")) {
@@ -102,9 +116,31 @@ final class SteadyProducer implements AutoCloseable {
                 ConcurrentLinkedQueue<Long> taken =
                         nanos.computeIfAbsent(now.get(), first -> new ConcurrentLinkedQueue<>());
                 var unused = producer.send(
-                        new ProducerRecord<>(topic, 0, null, new byte[1_000]),
+                        new ProducerRecord<>(
+                                topic,
+                                0,
+                                null,
+                                ByteBuffer.allocate(1_000).putLong(sentNanos).array()),
                         (metadata, failure) -> taken.add(System.nanoTime() - sentNanos));
                 LockSupport.parkNanos(PAUSE_NANOS);
+            }
+        }
+    }
+
+    private static void read(
+            String bootstrap,
+            String topic,
+            AtomicReference<String> now,
+            Map<String, ConcurrentLinkedQueue<Long>> nanos) {
+        try (KafkaConsumer<byte[], byte[]> consumer = Clients.bytesConsumer(bootstrap, Map.of())) {
+            consumer.assign(List.of(new TopicPartition(topic, 0)));
+            consumer.seekToEnd(consumer.assignment());
+            while (true) {
+                for (ConsumerRecord<byte[], byte[]> record : consumer.poll(PATIENCE)) {
+                    nanos.computeIfAbsent(READ + now.get(), first -> new ConcurrentLinkedQueue<>())
+                            .add(System.nanoTime()
+                                    - ByteBuffer.wrap(record.value()).getLong());
+                }
             }
         }
     }

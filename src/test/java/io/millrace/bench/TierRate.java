@@ -36,19 +36,19 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 
 /**
- * How quickly a topic goes to an object store that answers late, and is read again from the first offset on, and what a producer of another
- * topic notices of it. Run by hand: {@code setsid nice -n 19 java … TierRate <dir> <megabytes> <latency in ms>}, so that the store and the reader
- * take no processor from the node and that producer, as little as if they had machines of their own.
+ * How quickly a topic goes to an object store that answers late, and is read again from the first offset on, and what a producer and a reader of
+ * another topic notice of it. Run by hand: {@code chrt --idle 0 java … TierRate <dir> <megabytes> <latency in ms> <dir of the store>}, with the
+ * store on another disk or in memory, so that it and the reader take as little from the node and those two as if they had machines of their own.
  */
 public final class TierRate {
     private static final TopicPartition LOAD = new TopicPartition("load", 0);
     private static final int RECORD_BYTES = 1_000;
     private static final int TURN_SECONDS = 5;
     private static final int TURNS = 9;
-    private static final int READ_PER_SECOND = 50_000;
+    private static final int READ_PER_SECOND = 105_000;
 
     /** What this has beside it on a machine of its own in practice gives way to the node. */
-    private static final NodePlace FIRST = new NodePlace("127.0.0.1", SteadyProducer.NOT_NICE, Map.of());
+    private static final NodePlace FIRST = new NodePlace("127.0.0.1", SteadyProducer.NOT_IDLE, Map.of());
 
     private static final Duration PATIENCE = Duration.ofMinutes(8);
 
@@ -70,17 +70,15 @@ public final class TierRate {
     }
 
     public static void main(String[] args) throws Exception {
-        Files.writeString(
-                Path.of("/proc/self/autogroup"),
-                "19"); // Sessions are equals to Linux, however nice their processes are.
-        Path home = Path.of(args[0]).toAbsolutePath();
-        try (StoreServer server = new StoreServer(Files.createDirectories(home.resolve("store")))) {
+        Path home = Files.createDirectories(Path.of(args[0]).toAbsolutePath());
+        try (StoreServer server = new StoreServer(Files.createDirectories(Path.of(args[3])))) {
             server.start();
             try (FaultyStore store = new FaultyStore(server.port())) {
                 store.latencyMs(Long.parseLong(args[2]));
                 Map<String, String> settings = new HashMap<>(StoreServer.settings(store.url()));
                 settings.put("remote.log.manager.task.interval.ms", "500");
                 settings.put("log.retention.check.interval.ms", "500");
+                settings.put("log.segment.delete.delay.ms", "0"); // Else gigabytes go in the middle of a later turn.
                 settings.put("remote.cache.bytes", "67108864"); // So that each turn comes from the store.
                 try (FatJarNode node = new FatJarNode(home, FIRST, settings)) {
                     node.start();
@@ -137,11 +135,13 @@ public final class TierRate {
                 Await.passing(Duration.ofSeconds(1));
             }
             System.out.printf(
-                    "a producer alone: %s%na producer beside %.0f MB/s of %s: %s%n",
+                    "alone: acknowledged %s; read %s%nbeside %.0f MB/s of %s: acknowledged %s; read %s%n",
                     producer.latency("alone"),
+                    producer.readLatency("alone"),
                     count * RECORD_BYTES / 1e6 / TURNS / TURN_SECONDS,
                     whose,
-                    producer.latency("beside"));
+                    producer.latency("beside"),
+                    producer.readLatency("beside"));
         }
     }
 
