@@ -2,6 +2,7 @@ package io.millrace.node;
 
 import io.millrace.node.Foundation.ClusterPart;
 import io.millrace.node.member.BrokerLifecycle;
+import io.millrace.node.member.HeldUpWatch;
 import io.millrace.node.member.MajorityWatch;
 import io.millrace.node.member.Standstill;
 
@@ -28,6 +29,8 @@ final class ClusterMember {
         metadata.tell(majority);
         this.replication = new Replication(node, metadata.controller(), open, part, majority);
         this.partitions = new NodePartitions(node, metadata, open, replication.partitions());
+        HeldUpWatch heldUp = new HeldUpWatch(part.membership(), metadata.controller(), node.clock(), part.leave());
+        replication.partitions().whileDiskHangs(heldUp::diskHangs);
         this.lifecycle = new BrokerLifecycle(part.registration());
     }
 

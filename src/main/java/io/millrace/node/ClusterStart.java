@@ -74,7 +74,8 @@ final class ClusterStart {
                 link.vertx(),
                 store,
                 logs,
-                Optional.of(new Foundation.ClusterPart(registration, link.membership(), own.host(), link.sockets())));
+                Optional.of(new Foundation.ClusterPart(
+                        registration, link.membership(), own.host(), link.sockets(), link.leave())));
     }
 
     private BrokerRegistration register(String ownHost) throws IOException {

@@ -7,6 +7,7 @@ import io.millrace.net.member.MemberSockets;
 import io.millrace.storage.directory.LogManager;
 import io.vertx.core.Vertx;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * What the rest of a node stands on: its event loops, the metadata, the logs. Immutable.
@@ -20,7 +21,12 @@ record Foundation(Vertx vertx, ClusterStore store, LogManager logs, Optional<Clu
      * @param registration of this process
      * @param host address of this node for the others
      * @param sockets the TLS of those between nodes; empty: they have none
+     * @param leave as {@link ClusterLink#leave}
      */
     record ClusterPart(
-            BrokerRegistration registration, Membership membership, String host, Optional<MemberSockets> sockets) {}
+            BrokerRegistration registration,
+            Membership membership,
+            String host,
+            Optional<MemberSockets> sockets,
+            Consumer<String> leave) {}
 }

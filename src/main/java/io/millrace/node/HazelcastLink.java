@@ -116,7 +116,8 @@ final class HazelcastLink {
                 HazelcastClusterStore.open(vertx, node, journal, config.nodeId(), clock, random, onWaiting);
         steps.done("the metadata store", store::close);
         node.noteWhoIsMet(vertx, met, () -> store.state().image().brokers().keySet());
-        return new ClusterLink(vertx, store, node.membership(), incarnation, sockets);
+        return new ClusterLink(
+                vertx, store, node.membership(), incarnation, sockets, why -> node.endAndRestart(vertx, why));
     }
 
     /** A node that is out of its cluster cannot take leave of it; all that it runs ends nevertheless. */

@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Notices that an owner does not get on, because a disk neither does what it has to nor says that it failed. What such an owner leads asks for
  * another leader, as soon as a follower as late as that would be out of the in-sync set: nobody could write there otherwise until the disk
- * answers, if it ever does.
+ * answers, if it ever does. Of that, and of logs that are not opened or removed for as long, a listener is told.
  *
  * <p>Owned by the context that {@link #start} runs on: a thread that does nothing else, because everybody else here may come to wait for the
  * same disk.
@@ -28,7 +28,11 @@ final class HangWatch {
     private final PartitionVerticles verticles;
     private final PartitionDirectory directory;
     private final long patienceMs;
+    private final int patience;
     private final Map<PartitionOwner, Standstill> standstills = new HashMap<>();
+    private final FileWork hosting = new FileWork();
+    private final Standstill hostingStandstill = new Standstill();
+    private volatile Runnable whileHanging = () -> {};
     private volatile long timerId = -1;
 
     /** @param patienceMs how long an owner may stand still */
@@ -37,24 +41,45 @@ final class HangWatch {
         this.verticles = verticles;
         this.directory = directory;
         this.patienceMs = patienceMs;
+        this.patience = (int) Math.max(LOOKS_MIN, patienceMs / LOOK_MS);
     }
 
     void start() {
-        timerId = vertx.setPeriodic(LOOK_MS, ignored -> verticles.owners().forEach(this::look));
+        timerId = vertx.setPeriodic(LOOK_MS, ignored -> look());
     }
 
     void stop() {
         vertx.cancelTimer(timerId);
     }
 
+    /** What is done to logs that no owner has. */
+    FileWork hosting() {
+        return hosting;
+    }
+
+    /** Has {@code listener} called at each look that finds a disk hanging, on this watch's thread. Any thread. */
+    void whileHanging(Runnable listener) {
+        whileHanging = listener;
+    }
+
+    private void look() {
+        int looks = hostingStandstill.look(hosting.progress());
+        for (PartitionOwner owner : verticles.owners()) {
+            looks = Math.max(looks, look(owner));
+        }
+        if (looks >= patience) {
+            whileHanging.run();
+        }
+    }
+
     /** Asks again each time that this long has passed: somebody may have come into the in-sync set. */
-    private void look(PartitionOwner owner) {
-        int patience = (int) Math.max(LOOKS_MIN, patienceMs / LOOK_MS);
+    private int look(PartitionOwner owner) {
         int looks =
                 standstills.computeIfAbsent(owner, first -> new Standstill()).look(owner.progress());
         if (looks > 0 && looks % patience == 0) {
             giveWay(looks == patience);
         }
+        return looks;
     }
 
     /**
@@ -70,8 +95,7 @@ final class HangWatch {
         if (isFirst) {
             log.warn(
                     "A disk has not come to an end with what it was told for {} s, and does not say that it failed. {} partitions that this"
-                            + " node leads ask for another leader. Look at the disks of log.dirs; the kernel's log tells of hung ones."
-                            + " Kill this node if that lasts: it decides no changes of the metadata meanwhile",
+                            + " node leads ask for another leader. Look at the disks of log.dirs; the kernel's log tells of hung ones",
                     patienceMs / 1_000,
                     led.size());
         }

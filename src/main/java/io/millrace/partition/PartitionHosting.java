@@ -196,7 +196,7 @@ public final class PartitionHosting implements ImageListener {
         IOException first = null;
         for (HostedPartition hosted : removed) {
             try {
-                logs.delete(hosted.topicPartition());
+                verticles.hostingWork().run(() -> logs.delete(hosted.topicPartition()));
             } catch (IOException failure) {
                 log.error(
                         "{} could not be deleted from {} ({}): remove that directory by hand while this node is stopped",
@@ -206,7 +206,7 @@ public final class PartitionHosting implements ImageListener {
                 first = first == null ? failure : first;
             }
         }
-        logs.settleDeletions();
+        verticles.hostingWork().run(logs::settleDeletions);
         if (first != null) {
             throw first;
         }
@@ -236,7 +236,7 @@ public final class PartitionHosting implements ImageListener {
         List<Opening> notOpened = new ArrayList<>();
         for (Opening opening : openings) {
             try {
-                hosted.add(open(opening));
+                hosted.add(verticles.hostingWork().get(() -> open(opening)));
             } catch (IOException | RuntimeException failure) {
                 log.error(
                         "{} cannot be opened and is tried again every {} s: {}",

@@ -109,6 +109,16 @@ public final class PartitionVerticles {
         return deployUpTo(config.partitionInstances()).onSuccess(deployed -> activate(config.partitionInstances()));
     }
 
+    /** Has {@code listener} called twice a second as long as a disk hangs, on a thread that no disk holds up. */
+    public void whileDiskHangs(Runnable listener) {
+        hangs.whileHanging(listener);
+    }
+
+    /** Where work on logs that no owner has is watched. */
+    FileWork hostingWork() {
+        return hangs.hosting();
+    }
+
     /** All owners, those without partitions too. */
     List<PartitionOwner> owners() {
         return owners.all();

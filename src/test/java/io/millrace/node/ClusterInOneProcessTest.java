@@ -239,7 +239,7 @@ class ClusterInOneProcessTest {
                 .with("replica.lag.time.max.ms", "3000");
         UUID incarnation = UUID.randomUUID();
         cluster.join(node, incarnation);
-        ClusterLink link = new ClusterLink(vertx, cluster.store(), cluster, incarnation, Optional.empty());
+        ClusterLink link = new ClusterLink(vertx, cluster.store(), cluster, incarnation, Optional.empty(), why -> {});
         nodes.put(node, MillraceBroker.start(config, SystemClock.INSTANCE, link));
     }
 

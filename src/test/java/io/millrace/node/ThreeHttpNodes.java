@@ -46,7 +46,8 @@ final class ThreeHttpNodes implements AutoCloseable {
             }
             UUID incarnation = UUID.randomUUID();
             cluster.join(node, incarnation);
-            ClusterLink link = new ClusterLink(vertx, cluster.store(), cluster, incarnation, Optional.empty());
+            ClusterLink link =
+                    new ClusterLink(vertx, cluster.store(), cluster, incarnation, Optional.empty(), why -> {});
             nodes.put(node, MillraceBroker.start(config, SystemClock.INSTANCE, link));
             if (httpPort != HttpConfig.OFF) {
                 http.add(new HttpProbe("http://127.0.0.1:" + httpPort));

@@ -96,15 +96,19 @@ public final class FatJarCluster implements AutoCloseable {
 
     /** Whether a node knows topics and who leads each of their partitions. */
     private static boolean leads(FatJarNode node, List<String> names) {
+        return toldBy(node, names).topics().stream()
+                .allMatch(topic -> topic.errorCode() == 0
+                        && topic.partitions().stream().allMatch(partition -> partition.errorCode() == 0));
+    }
+
+    /** What one node tells of topics; an admin client asks whichever it likes, also one that is behind. */
+    public static MetadataResponseData toldBy(FatJarNode node, List<String> names) {
         var request = new MetadataRequestData()
                 .setTopics(names.stream()
                         .map(name -> new MetadataRequestData.MetadataRequestTopic().setName(name))
                         .toList());
         try (WireClient wire = node.wire()) {
-            var answer = (MetadataResponseData) wire.ask(ApiKeys.METADATA, METADATA_VERSION, request);
-            return answer.topics().stream()
-                    .allMatch(topic -> topic.errorCode() == 0
-                            && topic.partitions().stream().allMatch(partition -> partition.errorCode() == 0));
+            return (MetadataResponseData) wire.ask(ApiKeys.METADATA, METADATA_VERSION, request);
         }
     }
 

@@ -58,6 +58,9 @@ public final class HazelcastNode implements AutoCloseable {
     private final Promise<String> restartWanted = Promise.promise();
     private volatile boolean closing;
 
+    /** Why this node ends its own membership: whoever notices that first knows only that it has ended. */
+    private volatile Optional<String> endedFor = Optional.empty();
+
     private final int cpMemberCount;
     private final NamedNodes founders;
     private final Optional<MemberTls> tls;
@@ -226,8 +229,9 @@ public final class HazelcastNode implements AutoCloseable {
     }
 
     /** Ends the membership first: whatever stops then would wait for members that are gone. */
-    void endAndRestart(Vertx vertx, String why) {
+    public void endAndRestart(Vertx vertx, String why) {
         closing = true;
+        endedFor = Optional.of(why);
         vertx.executeBlocking(() -> {
                     instance.getLifecycleService().terminate();
                     return null;
@@ -243,7 +247,8 @@ public final class HazelcastNode implements AutoCloseable {
     }
 
     /** Notes that nothing but a new start helps this node. */
-    void wantRestart(String why) {
+    void wantRestart(String seen) {
+        String why = endedFor.orElse(seen);
         if (restartWanted.tryComplete(why)) {
             log.error("This node has to start again: {}", why);
         }

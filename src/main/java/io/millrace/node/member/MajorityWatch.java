@@ -57,11 +57,16 @@ public final class MajorityWatch implements ImageListener, Supplier<Optional<Ref
         return Future.succeededFuture();
     }
 
-    private void look(ClusterImage image) {
-        int nodes = image.brokers().size();
-        long seen = membership.members().keySet().stream()
+    /** How many of the registered nodes this one sees, itself included. */
+    static long seen(Membership membership, ClusterImage image) {
+        return membership.members().keySet().stream()
                 .filter(image.brokers()::containsKey)
                 .count();
+    }
+
+    private void look(ClusterImage image) {
+        int nodes = image.brokers().size();
+        long seen = seen(membership, image);
         boolean separated = nodes > 0 && seen <= nodes / 2;
         if (separated != refusal.isPresent()) {
             log.warn(
