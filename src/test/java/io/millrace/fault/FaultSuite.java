@@ -8,6 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
@@ -15,6 +17,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -27,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 public final class FaultSuite {
     private static final int PARTITIONS = 6;
     private static final String NODES_OUT = "nodes.out";
+    private static final String ENOUGH = "enough";
     private static final int BEHIND_MEGABYTES = 500;
 
     /** Leaves room on the disks for the other loads, and for a follower that is behind. */
@@ -104,6 +108,7 @@ public final class FaultSuite {
         Path home = Files.createDirectories(Path.of(args[3]));
         int nodes = Integer.parseInt(args[4]);
         System.out.printf("faults %s for %s, seed %d, %d nodes in %s%n", names, duration, seed, nodes, home);
+        System.out.printf("to end early, with a verdict: touch %s%n", home.resolve(ENOUGH));
         boolean kept;
         try (JepsenHistory history = args.length > 5 ? JepsenHistory.to(Path.of(args[5])) : null) {
             kept = run(home, nodes, names, duration, new Random(seed), history);
@@ -127,7 +132,7 @@ public final class FaultSuite {
                 MixedLoad load =
                         new MixedLoad(cluster, random, history, isLong(duration) ? home.resolve("streams") : null)) {
             try {
-                FaultReport report = strike(cluster, load, names, duration, random);
+                FaultReport report = strike(cluster, load, names, duration, random, () -> Files.exists(home.resolve(ENOUGH)));
                 System.out.println(report.table());
                 report.complaints().forEach(System.out::println);
                 return report.complaints().isEmpty();
@@ -143,19 +148,21 @@ public final class FaultSuite {
 
     /** Each fault once, then any of them, and at last some time without any, in which nothing may go on growing. */
     private static FaultReport strike(
-            FaultCluster cluster, MixedLoad load, List<String> names, Duration duration, Random random)
+            FaultCluster cluster, MixedLoad load, List<String> names, Duration duration, Random random, BooleanSupplier enough)
             throws Exception {
         Duration calm = isLong(duration) ? duration.dividedBy(CALM_PART) : Duration.ZERO;
         load.records().limitTo(RECORD_BYTES_MAX, duration);
         long endMs = WatchedLoad.nowMs() + duration.minus(calm).toMillis();
         FaultRun run = new FaultRun(cluster, load.records(), random);
-        Deque<String> first = new ArrayDeque<>(names);
-        while (!first.isEmpty() || WatchedLoad.nowMs() < endMs) {
+        List<String> shuffled = new ArrayList<>(names);
+        Collections.shuffle(shuffled, random); // Runs that end early do not all leave out the same.
+        Deque<String> first = new ArrayDeque<>(shuffled);
+        while (!enough.getAsBoolean() && (!first.isEmpty() || WatchedLoad.nowMs() < endMs)) {
             String name = first.isEmpty() ? names.get(random.nextInt(names.size())) : first.removeFirst();
             run.strike(fault(name, load.transactions()));
             load.expectNothingForgotten(name);
         }
-        List<String> growing = new Vitals(cluster).watch(calm);
+        List<String> growing = new Vitals(cluster).watch(calm, enough);
         FaultReport report = run.finish(load.stopAndJudge());
         growing.forEach(report::complain);
         return report;

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -33,10 +34,10 @@ final class Vitals {
         this.cluster = cluster;
     }
 
-    /** Looks for so long, and returns what goes on growing. */
-    List<String> watch(Duration time) throws IOException {
+    /** Looks for so long, or until it is enough, and returns what goes on growing. */
+    List<String> watch(Duration time, BooleanSupplier enough) throws IOException {
         long endMs = WatchedLoad.nowMs() + time.toMillis();
-        while (WatchedLoad.nowMs() < endMs) {
+        while (WatchedLoad.nowMs() < endMs && !enough.getAsBoolean()) {
             for (int node : cluster.nodeIds()) {
                 sample(node, cluster.node(node));
             }
