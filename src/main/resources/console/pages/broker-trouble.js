@@ -41,7 +41,7 @@ function OnlyThere({ id }) {
   if (!offline?.total) return null;
   return html`<p><strong>First, <em>Begin anew</em></strong> with what only this disk had: ${offline.partitions.map((each, index) => html`${index > 0 && ', '}${partitionLink(each)}`)}${
     offline.total > NAMED && html` and <${Link} href="/console/partitions?state=leaderless">${offline.total - NAMED} more<//>`}.
-    The records are lost with the disk. The page of each partition lets it begin anew on another broker, or with an older copy, and it can be written at once.
+    The records are lost with the disk, but for those in an object store. The page of each partition lets it begin anew on another broker, or with an older copy, and it can be written at once.
     Before that, the broker refuses to start with an empty disk.</p><p><strong>Then</strong> replace the broker.</p>`;
 }
 

@@ -73,7 +73,9 @@ export function BeginAnewDialog({ partition, onDone, onClose }) {
       return dryRun ? moved : carriedOut(moved) && carriedOut(await post('/admin/elections', { kind: 'unclean', partitions: [named(partition)] }));
     }}
     done="${id(partition)} can be written and read again. It begins with what comes now."
-    plan=${(plan) => html`<p><strong>All records of ${id(partition)} would be lost for good.</strong> They are on broker ${from} alone. When that can be started again, start it, and nothing is lost.</p>
+    plan=${(plan) => html`<p><strong>${partition.remote?.segments
+      ? `The records of ${id(partition)} from offset ${partition.remote.end_offset} on would be lost for good; older ones stay in the object store.`
+      : `All records of ${id(partition)} would be lost for good.`}</strong> They are on broker ${from} alone. When that can be started again, start it, and nothing is lost.</p>
       ${plan.partitions.filter(({ message }) => message).map(({ message }) => html`<p key=${message}>${message}</p>`)}`}>
     <${Field} label="Where to put it" kind="select" name="broker" options=${ready.map((each) => [String(each), `Broker ${each}`])} value=${broker} onInput=${setBroker} />
   <//>`;

@@ -7,6 +7,7 @@ import { sorted, VirtualTable } from '../components/Table.js';
 import { Badge, Nodes } from '../components/parts.js';
 import { Problem } from '../components/states.js';
 import { partitionLink } from './links.js';
+import { TopicStore } from './topic-store.js';
 
 const COLUMNS = [
   { key: 'partition', title: 'Partition', sortable: true, width: '108px', cell: (row) => partitionLink(row, row.partition) },
@@ -42,7 +43,7 @@ function row(registered, described) {
 }
 
 /** The partitions of one topic. */
-export function TopicPartitions({ topic, registered }) {
+export function TopicPartitions({ topic, registered, tiered }) {
   const [sort, setSort] = useState({ by: 'partition', down: false });
   const load = useLoad((signal) => get(path`/admin/topics/${topic}/replicas`, {}, signal), [topic], { everyMs: 5_000 });
   const rows = useMemo(() => {
@@ -51,5 +52,6 @@ export function TopicPartitions({ topic, registered }) {
   }, [registered, load.value, sort]);
   const columns = registered.some(({ remote }) => remote) ? [...COLUMNS, REMOTE] : COLUMNS;
   return html`<${Problem} error=${load.error} />
+    ${tiered && html`<${TopicStore} topic=${topic} />`}
     <${VirtualTable} label="Partitions of ${topic}" columns=${columns} pages=${localPages(rows)} rowKey=${({ partition }) => partition} sort=${sort} onSort=${setSort} />`;
 }

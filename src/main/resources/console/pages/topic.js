@@ -49,7 +49,7 @@ export default function TopicPage({ params: { topic: name } }) {
     <${Figures} topic=${topic.value} figures=${figures.value?.topics[0]} configs=${configs.value?.configs} />
     <${Tabs} current=${tab} href=${(each) => path`/console/topics/${name}` + (each === 'partitions' ? '' : `?tab=${each}`)}
       tabs=${[['partitions', 'Partitions', count(partitions.length)], ['groups', 'Groups'], ['settings', 'Settings', overrides(configs.value)], ['analysis', 'Analysis']]} />
-    ${tab === 'partitions' && html`<${TopicPartitions} topic=${name} registered=${partitions} />`}
+    ${tab === 'partitions' && html`<${TopicPartitions} topic=${name} registered=${partitions} tiered=${value(configs.value?.configs, 'remote.storage.enable') === 'true'} />`}
     ${tab === 'analysis' && html`<${TopicAnalysis} topic=${name} records=${figures.value?.topics[0]?.records} />`}
     ${tab === 'groups' && html`<${TopicGroups} topic=${name} />`}
     ${tab === 'settings' && html`<${Loaded} from=${configs} what="Reading the settings">${({ configs: all }) =>

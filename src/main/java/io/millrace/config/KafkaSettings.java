@@ -51,6 +51,11 @@ record KafkaSettings(Map<String, String> values) {
             complaints.add("Invalid value 'controller' for process.roles: there are no nodes that are controllers only."
                     + " Start with the configuration of a broker.");
         }
+        if (value("rsm.config.encryption.enabled").trim().equalsIgnoreCase("true")) {
+            complaints.add(
+                    "Invalid value 'true' for rsm.config.encryption.enabled: a node does not encrypt what it copies to an"
+                            + " object store. Have the bucket encrypt its objects, and remove the key if that is enough.");
+        }
         return complaints;
     }
 

@@ -18,6 +18,8 @@ import java.util.Optional;
  * @param deletedTopicsMs for how long a deleted topic can come back
  * @param backupIntervalMs between two copies of the metadata and of compacted logs; negative for none
  * @param copyBytesPerSecond of all uploads of the node
+ * @param fetchBytesPerSecond of all records that it reads there
+ * @param pricePerGbMonth of keeping objects, in any currency
  * @param cacheBytes on the disk, for what was read from the store
  */
 public record RemoteStoreConfig(
@@ -36,6 +38,8 @@ public record RemoteStoreConfig(
         long deletedTopicsMs,
         long backupIntervalMs,
         long copyBytesPerSecond,
+        long fetchBytesPerSecond,
+        double pricePerGbMonth,
         long cacheBytes) {
     static Optional<RemoteStoreConfig> of(ConfigValues values) {
         if (!values.flag("remote.log.storage.system.enable")
@@ -61,6 +65,8 @@ public record RemoteStoreConfig(
                 values.number("remote.deleted.topics.ms"),
                 values.number("remote.backup.interval.ms"),
                 values.number("remote.log.manager.copy.max.bytes.per.second"),
+                values.number("remote.log.manager.fetch.max.bytes.per.second"),
+                values.decimal("remote.store.price.gb.month"),
                 values.number("remote.cache.bytes")));
     }
 
@@ -80,6 +86,10 @@ public record RemoteStoreConfig(
         if (given(values, "remote.store.bucket").isEmpty()) {
             return Optional.of(
                     "remote.log.storage.system.enable needs remote.store.bucket: the bucket for old segments.");
+        }
+        if (given(values, "remote.store.access.key").isPresent()
+                && values.secret("remote.store.secret.key").isEmpty()) {
+            return Optional.of("remote.store.access.key needs remote.store.secret.key.");
         }
         return given(values, "remote.store.endpoint")
                 .filter(text -> !isAddress(text))

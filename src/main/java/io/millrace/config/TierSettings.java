@@ -81,7 +81,7 @@ public record TierSettings(
             return Optional.of("remote.storage.enable needs an object store, and this cluster has none: set"
                     + " remote.log.storage.system.enable=true and remote.store.bucket on every node.");
         }
-        if (topic.cleanupCompact()) {
+        if (topic.asksForCompaction()) {
             return Optional.of("remote.storage.enable is for topics with cleanup.policy=delete: compacted ones stay on"
                     + " the disks.");
         }

@@ -110,7 +110,13 @@ public final class TopicConfig {
         return settings.cleanupPolicy().contains("delete");
     }
 
+    /** Never where copies in the object store keep every record, whatever has become of the nodes' default. */
     public boolean cleanupCompact() {
+        return asksForCompaction() && !tier.enabled();
+    }
+
+    /** Whether {@code cleanup.policy} has {@code compact}, by itself or by the default. */
+    public boolean asksForCompaction() {
         return settings.cleanupPolicy().contains("compact");
     }
 

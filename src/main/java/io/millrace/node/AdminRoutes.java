@@ -12,7 +12,6 @@ import io.millrace.http.admin.AdminReassignmentResource;
 import io.millrace.http.admin.AdminTopicResource;
 import io.millrace.http.admin.AdminTransactionResource;
 import io.millrace.http.admin.ConsolePlaces;
-import io.millrace.http.admin.DeletedTopicResource;
 import io.millrace.http.admin.GroupDescriptions;
 import io.millrace.http.admin.HistoryResource;
 import io.millrace.http.admin.PositionReset;
@@ -37,6 +36,8 @@ import io.millrace.http.group.StreamsGroupResource;
 import io.millrace.http.mirror.MirrorResource;
 import io.millrace.http.people.PeopleRoutes;
 import io.millrace.http.quota.QuotaResource;
+import io.millrace.http.store.DeletedTopicResource;
+import io.millrace.http.store.StoredTopicResource;
 import io.millrace.metrics.Traffic.Counts;
 import io.millrace.mirror.MirrorFindings;
 import io.millrace.node.port.OpenPorts;
@@ -46,13 +47,13 @@ import io.millrace.service.figures.NodeInsight;
 import io.millrace.service.figures.NodeTotals;
 import io.millrace.service.metadata.QuotaService;
 import io.millrace.service.metadata.UserService;
+import io.millrace.tiering.MissingStore;
 import io.millrace.tiering.Tiering;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -143,7 +144,14 @@ final class AdminRoutes {
                         use,
                         effects)
                 .addTo(routes);
-        new DeletedTopicResource(changing.topics()).addTo(routes);
+        new DeletedTopicResource(services.cluster(), changing.topics(), tentative.topics()).addTo(routes);
+        new StoredTopicResource(
+                        services.cluster(),
+                        services.configs(),
+                        services.tiering().map(Tiering::standing),
+                        nodes,
+                        config.nodeId())
+                .addTo(routes);
         new AdminReassignmentResource(services.cluster(), changing.partitions(), tentative.partitions()).addTo(routes);
         new SpreadResource(services.cluster(), insight.replicas(), nodes).addTo(routes);
         GroupDescriptions descriptions = new GroupDescriptions(services.groups(), services.cluster());
@@ -202,7 +210,8 @@ final class AdminRoutes {
                 services.disks().reserve(),
                 lastingMs -> services.tiering()
                         .map(tiering -> tiering.complaints(lastingMs))
-                        .orElseGet(Map::of),
+                        .orElseGet(
+                                () -> MissingStore.complaints(services.cluster().image(), config.nodeId())),
                 health,
                 clock,
                 clock::nowMs,

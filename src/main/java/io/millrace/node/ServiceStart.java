@@ -87,7 +87,7 @@ final class ServiceStart {
         this.directory = partitions.open().directory();
         this.coldReads = partitions.open().coldReads();
         this.coordinators = coordinators;
-        this.tiering = Tiers.open(node, cluster, directory);
+        this.tiering = Tiers.open(node, metadata, directory);
     }
 
     NodeServices start() {

@@ -1,25 +1,30 @@
 package io.millrace.node;
 
 import io.millrace.cluster.runtime.ControllerVerticle;
-import io.millrace.config.RemoteStoreConfig;
 import io.millrace.net.SocketWorkers;
 import io.millrace.partition.PartitionDirectory;
+import io.millrace.tiering.MissingStore;
 import io.millrace.tiering.Tiering;
 import java.io.IOException;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The object store of one node, put together. Confined to the thread that starts the node. */
 final class Tiers {
+    private static final Logger log = LoggerFactory.getLogger(Tiers.class);
+
     /** In the first directory of log.dirs. Kafka has a directory of this name there too, and takes it for no partition. */
     private static final String CACHE = "remote-log-index-cache";
 
     private Tiers() {}
 
     /** Begins to work with the store that the configuration names; empty where it names none. */
-    static Optional<Tiering> open(NodeBasis node, ControllerVerticle cluster, PartitionDirectory directory)
+    static Optional<Tiering> open(NodeBasis node, NodeMetadata metadata, PartitionDirectory directory)
             throws IOException {
-        Optional<RemoteStoreConfig> config = node.config().remoteStore();
-        if (config.isEmpty()) {
+        ControllerVerticle cluster = metadata.controller();
+        if (node.config().remoteStore().isEmpty()) {
+            MissingStore.complaint(cluster.image(), node.nodeId()).ifPresent(log::warn);
             return Optional.empty();
         }
         Tiering tiering = new Tiering(
@@ -34,7 +39,7 @@ final class Tiers {
                         node.random(),
                         node.config().logDirs().get(0).resolve(CACHE),
                         System.getenv()),
-                config.get());
+                () -> metadata.config().remoteStore().orElseThrow());
         node.steps().done("the work in the object store", () -> tiering.stop().await());
         tiering.start();
         return Optional.of(tiering);

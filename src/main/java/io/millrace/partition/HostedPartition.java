@@ -58,6 +58,8 @@ public final class HostedPartition {
     /** What is in the object store; empty for most. Written by whoever follows the images. */
     private volatile Optional<TierMark> tier = Optional.empty();
 
+    private final StoreHold storeHold = new StoreHold();
+
     /** Written by whoever asks the tables' coordinators. */
     private volatile TableMark table = TableMark.UNKNOWN;
 
@@ -123,6 +125,17 @@ public final class HostedPartition {
 
     void tier(Optional<TierMark> now) {
         tier = now;
+    }
+
+    /** Which files wait for a look at their copies. */
+    public StoreHold storeHold() {
+        return storeHold;
+    }
+
+    /** The object store has the records before an offset, as far as they are in files here: those that waited for that go. */
+    public void seenInStore(long endOffset) {
+        storeHold.seen(endOffset);
+        command(PartitionWriter::applyRetention);
     }
 
     /** How far the table has come that the topic may be as well. */

@@ -60,23 +60,20 @@ final class LogCleanup {
      *
      * @param mark how far the table has come that the topic is as well, if it is one
      */
-    void applyRetention(long highWatermark, Optional<TierMark> tier, TableMark mark) {
+    void applyRetention(long highWatermark, Optional<TierMark> tier, StoreHold storeHold, TableMark mark) {
         long storeEnd = tier.map(TierMark::endOffset).orElse(0L);
         TableSettings table = partitionLog.config().table();
+        Optional<TierMark> copies = tier.filter(
+                stored -> !stored.isEmpty() && partitionLog.config().tier().enabled());
         RetentionHold hold = (expired, nowMs) -> tableHold.release(
-                expired,
+                expired.subList(
+                        0,
+                        copies.map(stored -> storeHold.release(expired, stored)).orElse(expired.size())),
                 Math.max(partitionLog.logStartOffset(), Math.max(storeEnd, mark.endOffset())),
                 table.enabled() && !mark.isCramped() ? table.holdRetentionMs() : 0,
                 nowMs);
         try {
-            int deleted = partitionLog.applyRetention(highWatermark, copiedEnd(tier), hold);
-            if (deleted > 0) {
-                log.info(
-                        "{} retention deleted {} segments, log start {}",
-                        partitionLog.topicPartition(),
-                        deleted,
-                        partitionLog.logStartOffset());
-            }
+            partitionLog.applyRetention(highWatermark, copiedEnd(tier), hold);
         } catch (IOException failure) {
             log.warn(
                     "{} retention failed in {}: {}",

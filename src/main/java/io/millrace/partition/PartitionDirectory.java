@@ -39,7 +39,7 @@ public final class PartitionDirectory {
     }
 
     /** Hosted partitions of one topic. */
-    List<HostedPartition> ofTopic(TopicId topicId) {
+    public List<HostedPartition> ofTopic(TopicId topicId) {
         @Nullable HostedPartition[] slots = byTopic.get(topicId);
         List<HostedPartition> found = new ArrayList<>();
         if (slots != null) {

@@ -129,7 +129,7 @@ final class PartitionWriter implements FlushMember {
 
     void applyRetention() {
         if (!state.down()) {
-            upkeep.applyRetention(state.highWatermark(), partition.tier(), partition.table());
+            upkeep.applyRetention(state.highWatermark(), partition.tier(), partition.storeHold(), partition.table());
         }
     }
 

@@ -8,6 +8,7 @@ import io.millrace.storage.directory.NewDirectories;
 import io.millrace.storage.directory.NewSegment;
 import io.millrace.store.LogBackup.Piece;
 import io.millrace.store.ObjectNames;
+import io.millrace.store.ObjectSums;
 import io.millrace.store.s3.ObjectStore;
 import io.millrace.tiering.Tiering;
 import io.vertx.core.Vertx;
@@ -56,7 +57,9 @@ public final class StoredCluster implements AutoCloseable {
     private String onlyOne() throws IOException {
         List<String> clusters = Bucket.clusters(store, config.prefix());
         if (clusters.isEmpty()) {
-            throw new IOException("There is nothing of any cluster in " + address() + ".");
+            throw new IOException("There is nothing of any cluster in " + address()
+                    + (config.prefix().isEmpty() ? "" : " under " + config.prefix())
+                    + ". Check remote.store.bucket and remote.store.prefix.");
         }
         if (clusters.size() > 1) {
             List<String> told = new ArrayList<>();
@@ -64,7 +67,8 @@ public final class StoredCluster implements AutoCloseable {
                 told.add(id + " (" + new RestorePlanner(bucket(id)).summary() + ")");
             }
             throw new IOException("There are several clusters in " + address() + ": say with --cluster-id which of "
-                    + String.join(", ", told) + " it is.");
+                    + String.join(", ", told)
+                    + " it is. One without metadata may be a folder that remote.store.prefix has to name.");
         }
         return clusters.get(0);
     }
@@ -109,9 +113,10 @@ public final class StoredCluster implements AutoCloseable {
     private static byte[] read(Bucket bucket, String folder, Piece piece) throws IOException {
         String key = folder + ObjectNames.piece(piece);
         byte[] bytes = bucket.read(key);
-        if (bytes.length != piece.sizeBytes()) {
-            throw new IOException("Object " + key + " has " + bytes.length + " bytes and not the " + piece.sizeBytes()
-                    + " that were written.");
+        if (bytes.length != piece.sizeBytes() || !ObjectSums.holds(piece.crc(), bytes, bytes.length)) {
+            throw new IOException("Object " + key
+                    + " is not what was written: it was changed or damaged. Put it back as it"
+                    + " was, or delete the objects under " + folder + " to have that partition come back empty.");
         }
         return bytes;
     }

@@ -4,6 +4,7 @@ import io.millrace.cluster.TierMark;
 import io.millrace.record.RecordBatch;
 import io.millrace.store.Manifest;
 import io.millrace.store.ObjectNames;
+import io.millrace.store.ObjectSums;
 import io.millrace.store.SegmentTail;
 import io.millrace.store.StoredSegment;
 import io.millrace.store.UnreadableObjectException;
@@ -57,9 +58,12 @@ final class StoredTier {
     /** Leader epoch of the last record in an object. */
     private static int lastEpoch(Bucket bucket, String key, StoredSegment segment)
             throws IOException, UnreadableObjectException {
-        SegmentTail tail = SegmentTail.of(bucket.read(key, segment.recordBytes(), segment.tailBytes()));
+        SegmentTail tail = SegmentTail.of(segment, bucket.read(key, segment.recordBytes(), segment.tailBytes()));
         SegmentTail.Chunk chunk = tail.chunks().get(tail.chunks().size() - 1);
         ByteBuffer bytes = ByteBuffer.wrap(bucket.read(key, chunk.position(), chunk.sizeBytes()));
+        if (!ObjectSums.holds(chunk.crc(), bytes.array(), bytes.limit())) {
+            return segment.term(); // No record of it is younger; whoever reads them is told of the damage.
+        }
         RecordBatch batch = new RecordBatch();
         int epoch = segment.firstEpoch();
         for (int at = 0; bytes.limit() - at >= RecordBatch.HEADER_BYTES; at += batch.sizeBytes()) {

@@ -93,10 +93,11 @@ final class LogTrimmer {
                         .map(LogSegment::baseOffset)
                         .toList());
         LOG.info(
-                "{}: {} segments are past {}; the log starts at {} now",
+                state.config().tier().enabled()
+                        ? "{}: {} segments are deleted from the disk, which has offsets from {} on now; the object store keeps older ones"
+                        : "{}: {} segments are past retention; the log starts at {} now",
                 state.topicPartition(),
                 count,
-                state.config().tier().enabled() ? "local retention and in the object store" : "retention",
                 newStart);
         for (LogSegment segment : segments.subList(0, count)) {
             retire(segment);

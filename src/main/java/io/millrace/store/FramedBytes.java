@@ -9,7 +9,6 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.zip.CRC32C;
 
 /**
  * The frame of everything but records that is written to the store, so that later versions know it and damage is found. Stateless.
@@ -42,7 +41,7 @@ final class FramedBytes {
             out.writeBytes(magic);
             out.writeByte(version);
             content.write(out);
-            out.writeInt(crc(bytes.toByteArray(), bytes.size()));
+            out.writeInt(ObjectSums.of(bytes.toByteArray(), bytes.size()));
         } catch (IOException impossible) {
             throw new UncheckedIOException("memory takes every write", impossible);
         }
@@ -54,7 +53,7 @@ final class FramedBytes {
         if (end < HEAD_BYTES || !new String(bytes, 0, 4, StandardCharsets.ISO_8859_1).equals(magic)) {
             throw new UnreadableObjectException("it is something else");
         }
-        if (ByteBuffer.wrap(bytes).getInt(end) != crc(bytes, end)) {
+        if (ByteBuffer.wrap(bytes).getInt(end) != ObjectSums.of(bytes, end)) {
             throw new UnreadableObjectException("its checksum does not match: it was changed or damaged");
         }
         if (bytes[4] > version) {
@@ -66,11 +65,5 @@ final class FramedBytes {
         } catch (IOException cut) {
             throw new UnreadableObjectException("it ends in the middle");
         }
-    }
-
-    private static int crc(byte[] bytes, int length) {
-        CRC32C crc = new CRC32C();
-        crc.update(bytes, 0, length);
-        return (int) crc.getValue();
     }
 }

@@ -2,6 +2,7 @@ package io.millrace.store;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalInt;
 
 /**
  * What a partition's log is made of again when all disks are lost: its batches from the first to the last, in pieces. Immutable; each one
@@ -10,6 +11,7 @@ import java.util.List;
  * <pre>
  *   "MRTB", version 1
  *   count 4, pieces: base offset 8, end offset 8, term 4, random 8, bytes 4
+ *   CRC32C of each piece 4; early lists end before these
  * </pre>
  *
  * @param pieces in the order of their offsets; where records were compacted away, there are gaps in and between them
@@ -31,7 +33,11 @@ public record LogBackup(List<Piece> pieces) {
      * @param term of the leader that wrote it
      * @param random makes the name one that nobody used before
      */
-    public record Piece(long baseOffset, long endOffset, int term, long random, int sizeBytes) {}
+    public record Piece(long baseOffset, long endOffset, int term, long random, int sizeBytes, OptionalInt crc) {
+        private Piece with(OptionalInt sum) {
+            return new Piece(baseOffset, endOffset, term, random, sizeBytes, sum);
+        }
+    }
 
     /** With one more piece behind the others. */
     public LogBackup with(Piece piece) {
@@ -54,6 +60,11 @@ public record LogBackup(List<Piece> pieces) {
                 out.writeLong(piece.random());
                 out.writeInt(piece.sizeBytes());
             }
+            if (pieces.stream().allMatch(piece -> piece.crc().isPresent())) {
+                for (Piece piece : pieces) {
+                    out.writeInt(piece.crc().getAsInt());
+                }
+            }
         });
     }
 
@@ -63,7 +74,11 @@ public record LogBackup(List<Piece> pieces) {
             int count = in.readInt();
             List<Piece> pieces = new ArrayList<>();
             for (int i = 0; i < count; i++) {
-                pieces.add(new Piece(in.readLong(), in.readLong(), in.readInt(), in.readLong(), in.readInt()));
+                pieces.add(new Piece(
+                        in.readLong(), in.readLong(), in.readInt(), in.readLong(), in.readInt(), OptionalInt.empty()));
+            }
+            for (int i = 0; i < count; i++) {
+                pieces.set(i, pieces.get(i).with(ObjectSums.next(in)));
             }
             return new LogBackup(pieces);
         });

@@ -4,6 +4,8 @@ import io.millrace.common.AbortedTransaction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
 
 /**
  * What lies behind the records of an object: where its chunks begin, and which transactions in it were aborted. Immutable.
@@ -12,12 +14,14 @@ import java.util.Optional;
  *   "MRTS", version 1
  *   count 4, chunks: base offset 8, position 8, size 4, largest timestamp 8
  *   count 4, aborted transactions: producer id 8, first offset 8, last offset 8, last stable offset 8
+ *   random number of the object's name 8, CRC32C of each chunk 4; early objects end before these
  * </pre>
  *
  * @param chunks whole batches each, in order, without gaps
  * @param aborted all that have records in the object
+ * @param random tells the object from any other that somebody has put in its place
  */
-public record SegmentTail(List<Chunk> chunks, List<AbortedTransaction> aborted) {
+public record SegmentTail(List<Chunk> chunks, List<AbortedTransaction> aborted, OptionalLong random) {
     private static final String MAGIC = "MRTS";
     private static final int VERSION = 1;
 
@@ -27,7 +31,11 @@ public record SegmentTail(List<Chunk> chunks, List<AbortedTransaction> aborted) 
     }
 
     /** Batches that are read from the store together. Immutable. */
-    public record Chunk(long baseOffset, long position, int sizeBytes, long largestTimestampMs) {}
+    public record Chunk(long baseOffset, long position, int sizeBytes, long largestTimestampMs, OptionalInt crc) {
+        private Chunk with(OptionalInt sum) {
+            return new Chunk(baseOffset, position, sizeBytes, largestTimestampMs, sum);
+        }
+    }
 
     /** The chunk that holds an offset of the object. */
     public Chunk at(long offset) {
@@ -74,23 +82,42 @@ public record SegmentTail(List<Chunk> chunks, List<AbortedTransaction> aborted) 
                 out.writeLong(transaction.lastOffset());
                 out.writeLong(transaction.lastStableOffset());
             }
+            if (random.isPresent()) {
+                out.writeLong(random.getAsLong());
+                for (Chunk chunk : chunks) {
+                    out.writeInt(chunk.crc().orElseThrow());
+                }
+            }
         });
     }
 
+    /** Reads the end of the object that a list names. */
+    public static SegmentTail of(StoredSegment segment, byte[] bytes) throws UnreadableObjectException {
+        SegmentTail tail = of(bytes);
+        if (tail.random().orElse(segment.random()) != segment.random()) {
+            throw new UnreadableObjectException("another object was put in its place");
+        }
+        return tail;
+    }
+
     /** Reads what {@link #toBytes} wrote in this version or an earlier one. */
-    public static SegmentTail of(byte[] bytes) throws UnreadableObjectException {
+    static SegmentTail of(byte[] bytes) throws UnreadableObjectException {
         return FramedBytes.read(MAGIC, VERSION, bytes, in -> {
             int count = in.readInt();
             List<Chunk> chunks = new ArrayList<>();
             for (int i = 0; i < count; i++) {
-                chunks.add(new Chunk(in.readLong(), in.readLong(), in.readInt(), in.readLong()));
+                chunks.add(new Chunk(in.readLong(), in.readLong(), in.readInt(), in.readLong(), OptionalInt.empty()));
             }
             int transactions = in.readInt();
             List<AbortedTransaction> aborted = new ArrayList<>();
             for (int i = 0; i < transactions; i++) {
                 aborted.add(new AbortedTransaction(in.readLong(), in.readLong(), in.readLong(), in.readLong()));
             }
-            return new SegmentTail(chunks, aborted);
+            OptionalLong random = in.available() > 0 ? OptionalLong.of(in.readLong()) : OptionalLong.empty();
+            for (int i = 0; i < count; i++) {
+                chunks.set(i, chunks.get(i).with(ObjectSums.next(in)));
+            }
+            return new SegmentTail(chunks, aborted, random);
         });
     }
 }

@@ -25,4 +25,13 @@ public record StoredSegment(
     public long sizeBytes() {
         return recordBytes + tailBytes;
     }
+
+    /** Whether a list that names another object of the partition would be true of this one. */
+    public boolean hasTheBytesOf(StoredSegment other) {
+        return baseOffset == other.baseOffset
+                && endOffset == other.endOffset
+                && firstEpoch == other.firstEpoch
+                && recordBytes == other.recordBytes
+                && tailBytes == other.tailBytes;
+    }
 }

@@ -7,6 +7,7 @@ import io.millrace.storage.tier.DamagedBytesException;
 import io.millrace.storage.tier.StoredChunk;
 import io.millrace.store.Manifest;
 import io.millrace.store.ObjectNames;
+import io.millrace.store.ObjectSums;
 import io.millrace.store.SegmentTail;
 import io.millrace.store.StoredSegment;
 import io.millrace.store.UnreadableObjectException;
@@ -14,6 +15,7 @@ import io.millrace.store.s3.StoreFailure;
 import io.millrace.tiering.ReadCache.Place;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -98,7 +100,7 @@ final class ChunkLoads {
         return segment(key, mark, offset)
                 .compose(segment -> tail(key, segment).compose(tail -> {
                     SegmentTail.Chunk chunk = tail.at(Math.max(offset, segment.baseOffset()));
-                    return chunk(new Place(store.key(key, segment), chunk.position()), chunk.sizeBytes())
+                    return chunk(new Place(store.key(key, segment), chunk.position()), chunk)
                             .map(loaded -> new Loaded(loaded, tail))
                             .recover(cause -> cause instanceof DamagedBytesException
                                     ? Future.failedFuture(damaged(key, segment, tail, chunk, cause))
@@ -141,7 +143,8 @@ final class ChunkLoads {
                                 .orElse(segment.endOffset())));
     }
 
-    private Future<StoredSegment> segment(TierKey key, TierMark mark, long offset) {
+    /** The object with an offset. */
+    Future<StoredSegment> segment(TierKey key, TierMark mark, long offset) {
         return list(key, mark)
                 .compose(list -> list.at(offset)
                         .map(Future::succeededFuture)
@@ -168,24 +171,26 @@ final class ChunkLoads {
 
     /** What lies behind the records of an object. */
     Future<SegmentTail> tail(TierKey key, StoredSegment segment) {
+        SegmentTail known = tails.get(store.key(key, segment));
+        return known == null ? readTail(key, segment) : Future.succeededFuture(known);
+    }
+
+    /** The same as the store has it now. */
+    Future<SegmentTail> readTail(TierKey key, StoredSegment segment) {
         String object = store.key(key, segment);
-        SegmentTail known = tails.get(object);
-        if (known != null) {
-            return Future.succeededFuture(known);
-        }
         return once(
                 object,
                 () -> traffic.fetches()
                         .count(
                                 segment.tailBytes(),
                                 store.ask(open -> open.read(object, segment.recordBytes(), segment.tailBytes()))
-                                        .compose(bytes -> keep(object, bytes)))
+                                        .compose(bytes -> keep(object, segment, bytes)))
                         .recover(cause -> blame(key, segment, cause)));
     }
 
-    private Future<SegmentTail> keep(String object, Buffer bytes) {
+    private Future<SegmentTail> keep(String object, StoredSegment segment, Buffer bytes) {
         try {
-            SegmentTail tail = SegmentTail.of(bytes.getBytes());
+            SegmentTail tail = SegmentTail.of(segment, bytes.getBytes());
             if (tails.size() >= MOST_TAILS) {
                 tails.clear();
             }
@@ -197,7 +202,8 @@ final class ChunkLoads {
         }
     }
 
-    private Future<StoredChunk> chunk(Place place, int sizeBytes) {
+    private Future<StoredChunk> chunk(Place place, SegmentTail.Chunk wanted) {
+        int sizeBytes = wanted.sizeBytes();
         Optional<StoredChunk> here = cache.find(place);
         if (here.isPresent()) {
             return Future.succeededFuture(here.get());
@@ -213,17 +219,21 @@ final class ChunkLoads {
                     .count(
                             sizeBytes,
                             store.ask(open -> open.read(place.object(), place.position(), sizeBytes, bytes))
-                                    .compose(read -> next(() -> {
-                                        StoredChunk chunk =
-                                                StoredChunk.write(file, ByteBuffer.wrap(bytes, 0, sizeBytes), "it");
-                                        cache.add(place, chunk);
-                                        return chunk;
-                                    })))
+                                    .compose(read -> next(() -> keep(place, wanted, bytes, file))))
                     .onComplete(done -> {
                         chunksUnderWay--;
                         room.giveBack(bytes);
                     });
         });
+    }
+
+    private StoredChunk keep(Place place, SegmentTail.Chunk wanted, byte[] bytes, Path file) throws IOException {
+        if (!ObjectSums.holds(wanted.crc(), bytes, wanted.sizeBytes())) {
+            throw new DamagedBytesException("its records are damaged, or others than were written");
+        }
+        StoredChunk chunk = StoredChunk.write(file, ByteBuffer.wrap(bytes, 0, wanted.sizeBytes()), "it");
+        cache.add(place, chunk);
+        return chunk;
     }
 
     /** Looks at chunks and writes them one after the other: several at once would take all processors from clients for a while. */

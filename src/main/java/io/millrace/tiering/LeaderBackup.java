@@ -10,6 +10,7 @@ import io.millrace.storage.LogPosition;
 import io.millrace.store.LogBackup;
 import io.millrace.store.LogBackup.Piece;
 import io.millrace.store.ObjectNames;
+import io.millrace.store.ObjectSums;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
@@ -18,6 +19,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -141,14 +143,16 @@ final class LeaderBackup {
                 next = end.offset(); // Nothing is left there but gaps.
                 return Future.succeededFuture();
             }
+            byte[] batches = read.get().bytes().array();
             Piece piece = new Piece(
                     read.get().baseOffset(),
                     read.get().endOffset(),
                     term,
                     tools.random().nextLong(),
-                    read.get().bytes().remaining());
+                    batches.length,
+                    OptionalInt.of(ObjectSums.of(batches, batches.length)));
             String name = tools.store().backups(key) + ObjectNames.piece(piece);
-            Buffer bytes = Buffer.buffer(read.get().bytes().array());
+            Buffer bytes = Buffer.buffer(batches);
             return tools.store().ask(store -> store.put(name, bytes)).compose(done -> {
                 pieces = pieces.with(piece);
                 next = piece.endOffset();

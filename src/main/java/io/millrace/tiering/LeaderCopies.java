@@ -16,12 +16,9 @@ import io.millrace.storage.RetentionHold.Span;
 import io.millrace.storage.tier.SegmentCopy;
 import io.millrace.store.Manifest;
 import io.millrace.store.ObjectNames;
-import io.millrace.store.SegmentTail;
 import io.millrace.store.StoredSegment;
 import io.millrace.store.TierLedger;
 import io.millrace.store.TierLedger.Draft;
-import io.millrace.store.s3.ObjectBody;
-import io.millrace.store.s3.ObjectBody.Part;
 import io.millrace.store.s3.StoreFailure;
 import io.millrace.store.s3.StoreSettings;
 import io.vertx.core.Future;
@@ -178,8 +175,10 @@ final class LeaderCopies {
                 ? Future.succeededFuture(Manifest.EMPTY)
                 : tools.reads()
                         .list(hosted, mark.get())
-                        // Without its records a lost list is worth nothing; their objects go as orphans.
-                        .recover(cause -> mark.get().isEmpty() && TieredReads.isLasting(cause)
+                        // Where its records are not wanted a lost list is worth nothing; their objects go as orphans.
+                        .recover(cause -> (mark.get().isEmpty()
+                                                || hosted.log().config().tier().isTurnedOff())
+                                        && TieredReads.isLasting(cause)
                                 ? Future.succeededFuture(Manifest.EMPTY)
                                 : Future.failedFuture(cause));
         return list.map(manifest -> {
@@ -234,11 +233,11 @@ final class LeaderCopies {
                     from,
                     next.baseOffset());
         }
-        close(next);
+        close(tools, next);
         return true;
     }
 
-    private void close(SegmentCopy copy) {
+    static void close(Tools tools, SegmentCopy copy) {
         tools.files().run(() -> {
             copy.close();
             return null;
@@ -246,31 +245,15 @@ final class LeaderCopies {
     }
 
     private Future<Copied> upload(TierLedger book, SegmentCopy copy) {
-        List<SegmentTail.Chunk> chunks = copy.chunks().stream()
-                .map(chunk -> new SegmentTail.Chunk(
-                        chunk.baseOffset(), chunk.position(), chunk.sizeBytes(), chunk.largestTimestampMs()))
-                .toList();
-        byte[] tail = new SegmentTail(chunks, copy.aborted()).toBytes();
-        List<Part> parts = copy.sums().finish(tail).stream()
-                .map(piece -> new Part(piece.sizeBytes(), piece.crc()))
-                .toList();
-        StoredSegment segment = new StoredSegment(
-                copy.baseOffset(),
-                copy.endOffset(),
-                book.leaderEpoch(),
-                tools.random().nextLong(),
-                copy.sizeBytes(),
-                tail.length,
-                copy.largestTimestampMs(),
-                copy.firstEpoch(),
-                !copy.aborted().isEmpty());
-        ObjectBody body = new ObjectBody(copy.path(), copy.position(), copy.sizeBytes(), Buffer.buffer(tail), parts);
+        SegmentObject object =
+                SegmentObject.of(copy, book.leaderEpoch(), tools.random().nextLong());
+        StoredSegment segment = object.segment();
         return tools.traffic()
                 .copies()
                 .count(
                         segment.sizeBytes(),
-                        tools.store().ask(store -> store.upload(tools.store().key(key, segment), body)))
-                .onComplete(done -> close(copy))
+                        tools.store().ask(store -> store.upload(tools.store().key(key, segment), object.body())))
+                .onComplete(done -> close(tools, copy))
                 .map(done -> new Copied(segment, copy.lastEpoch()));
     }
 
@@ -300,8 +283,8 @@ final class LeaderCopies {
                                 config,
                                 tools.clock().nowMs()),
                         config)
-                : Math.max(before, end);
-        boolean dropped = !all.isEmpty() && all.get(0).endOffset() <= start;
+                : Math.max(before, book.mark().map(TierMark::endOffset).orElse(end));
+        boolean dropped = all.isEmpty() ? start > before : all.get(0).endOffset() <= start;
         boolean due = book.wantsNewList() && isDue(book.manifest().removed());
         if (added.isEmpty() && !dropped && !due) {
             return Future.succeededFuture();

@@ -1,14 +1,13 @@
 package io.millrace.tiering;
 
+import io.millrace.common.FileReasons;
 import io.millrace.common.Secret;
 import io.millrace.config.RemoteStoreConfig;
 import io.millrace.store.s3.Credentials;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
-import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,25 +36,16 @@ final class StoreCredentials implements Supplier<Credentials> {
         } else if (config.credentialsFile().isPresent()) {
             Path file = config.credentialsFile().get();
             try {
-                credentials = of(fields(file));
+                credentials = of(CredentialsFile.read(file, Optional.ofNullable(environment.get("AWS_PROFILE"))));
             } catch (IOException unreadable) {
-                log.warn("Keys of the object store cannot be read from {}: {}", file, unreadable.toString());
+                log.warn(
+                        "Keys of the object store cannot be read from {} (remote.store.credentials.file): {}",
+                        file,
+                        FileReasons.of(unreadable));
             }
         } else {
             credentials = of(environment);
         }
-    }
-
-    /** The first value of each name; sections are not told apart, as a file of a service has one. */
-    private static Map<String, String> fields(Path file) throws IOException {
-        Map<String, String> fields = new HashMap<>();
-        for (String line : Files.readAllLines(file)) {
-            String[] parts = line.split("=", 2);
-            if (parts.length == 2 && !line.strip().startsWith("#")) {
-                fields.putIfAbsent(parts[0].strip().toUpperCase(Locale.ROOT), parts[1].strip());
-            }
-        }
-        return fields;
     }
 
     private static Credentials of(Map<String, String> fields) {

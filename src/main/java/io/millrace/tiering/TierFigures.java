@@ -35,49 +35,26 @@ public final class TierFigures implements FigureSource {
                 .toList();
         List<TierMark> marks =
                 led.stream().flatMap(hosted -> hosted.tier().stream()).toList();
+        List<NextCopy> next =
+                led.stream().map(hosted -> NextCopy.of(hosted, clock.nowMs())).toList();
         out.gauge(
                         "kafka_server_brokertopicmetrics_remotelogsizebytes",
                         "Bytes in the object store, of partitions led here")
                 .sample(marks.stream().mapToLong(TierMark::sizeBytes).sum());
         out.gauge("kafka_server_brokertopicmetrics_remotecopylagbytes", "Bytes of full segments that are to be copied")
-                .sample(led.stream().mapToLong(TierFigures::lagBytes).sum());
+                .sample(next.stream().mapToLong(NextCopy::waitingBytes).sum());
         out.gauge("kafka_server_brokertopicmetrics_remotecopylagsegments", "Full segments that are to be copied")
-                .sample(led.stream().mapToLong(TierFigures::lagSegments).sum());
+                .sample(next.stream().mapToLong(NextCopy::waitingSegments).sum());
         out.gauge(
                         "millrace_remote_copy_due_seconds",
                         "Until a segment is full by its age and copied; 0 while full ones wait, -1 where nothing does")
-                .sample(dueSeconds(led));
+                .sample(next.stream()
+                        .flatMapToLong(copy -> copy.dueInMs().stream())
+                        .map(dueMs -> dueMs / 1_000)
+                        .min()
+                        .orElse(-1));
         tiering.get().addTrafficTo(out);
         out.gauge("millrace_remote_cache_bytes", "Bytes on the disk that were read from the object store")
                 .sample(tiering.get().cachedBytes());
-    }
-
-    private static long lagSegments(HostedPartition hosted) {
-        return isCopied(hosted) ? hosted.log().fullSegmentsFrom(copiedEnd(hosted)) : 0;
-    }
-
-    /** By size it may be full any time before. */
-    private long dueSeconds(List<HostedPartition> led) {
-        return led.stream()
-                .filter(TierFigures::isCopied)
-                .filter(hosted -> hosted.log().logEnd().offset() > copiedEnd(hosted))
-                .mapToLong(hosted ->
-                        lagSegments(hosted) > 0 ? 0 : Math.max(0, hosted.log().activeUntilMs() - clock.nowMs()) / 1_000)
-                .min()
-                .orElse(-1);
-    }
-
-    private static boolean isCopied(HostedPartition hosted) {
-        return hosted.log().config().tier().enabled()
-                && !hosted.log().config().tier().copyDisabled();
-    }
-
-    private static long copiedEnd(HostedPartition hosted) {
-        return hosted.tier().map(TierMark::endOffset).orElse(0L);
-    }
-
-    /** What is on the disk of a tiered partition behind its copies, but for the segment that is written to. */
-    private static long lagBytes(HostedPartition hosted) {
-        return isCopied(hosted) ? hosted.log().fullBytesFrom(copiedEnd(hosted)) : 0;
     }
 }

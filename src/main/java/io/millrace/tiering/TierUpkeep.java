@@ -40,6 +40,7 @@ final class TierUpkeep {
     private final PartitionDirectory directory;
     private final ClusterView cluster;
     private final LeaderCopies.Tools tools;
+    private final CopyChecks checks;
     private final Map<HostedPartition, LeaderCopies> leaders = new HashMap<>();
     private final Deque<LeaderCopies> due = new ArrayDeque<>();
     private final Set<LeaderCopies> underWay = new HashSet<>();
@@ -52,7 +53,13 @@ final class TierUpkeep {
     private boolean stopped;
 
     TierUpkeep(
-            Vertx vertx, Context control, PartitionDirectory directory, ClusterView cluster, LeaderCopies.Tools tools) {
+            Vertx vertx,
+            Context control,
+            PartitionDirectory directory,
+            ClusterView cluster,
+            LeaderCopies.Tools tools,
+            CopyChecks checks) {
+        this.checks = checks;
         this.vertx = vertx;
         this.control = control;
         this.directory = directory;
@@ -67,6 +74,7 @@ final class TierUpkeep {
     private void repeat(long intervalMs) {
         if (!stopped) {
             look();
+            checks.look();
             vertx.setTimer(intervalMs, ignored -> repeat(intervalMs));
         }
     }
@@ -193,6 +201,7 @@ final class TierUpkeep {
     Future<Void> stop() {
         control.runOnContext(ignored -> {
             stopped = true;
+            checks.stop();
             due.clear();
             endIfDone();
         });

@@ -33,6 +33,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
@@ -47,6 +48,9 @@ public final class Tiering {
 
     /** For one small request, which a store that is away must not hold up. */
     private static final long FAREWELL_SECONDS = 2;
+
+    /** Name of the alert for a store that cannot be used. */
+    static final String AWAY = "remote_store_away";
 
     private static final int UPLOAD_CONNECTIONS = 8;
     private static final int READ_CONNECTIONS = 16;
@@ -66,6 +70,7 @@ public final class Tiering {
     private final StoreTrial trial;
     private final BlockingPool files;
     private final TierUpkeep upkeep;
+    private final CopyChecks checks;
     private final Backups backups;
     private final TwinWatch twins;
     private final Context control;
@@ -94,21 +99,32 @@ public final class Tiering {
     /**
      * Makes the parts; nothing is asked of the store yet.
      *
+     * @param inForce the settings as they are now: limits of speed may change while the node runs
      * @throws IOException the directory for what is read cannot be emptied
      */
-    public Tiering(Ports ports, RemoteStoreConfig config) throws IOException {
+    public Tiering(Ports ports, Supplier<RemoteStoreConfig> inForce) throws IOException {
         this.ports = ports;
-        this.config = config;
+        this.config = inForce.get();
         this.credentials = new StoreCredentials(config, ports.environment());
         this.health = new StoreHealth(ports.clock());
         this.files = new BlockingPool(ports.vertx(), "millrace-tier", 4);
         this.uploads = new ObjectStore(
                 ports.vertx(),
-                settings(config, credentials, UPLOAD_CONNECTIONS, UPLOAD_ATTEMPTS, uploadPace()),
+                settings(
+                        config,
+                        credentials,
+                        UPLOAD_CONNECTIONS,
+                        UPLOAD_ATTEMPTS,
+                        pace(() -> inForce.get().copyBytesPerSecond())),
                 ports.clock());
         this.downloads = new ObjectStore(
                 ports.vertx(),
-                settings(config, credentials, READ_CONNECTIONS, READ_ATTEMPTS, Pace.FREE),
+                settings(
+                        config,
+                        credentials,
+                        READ_CONNECTIONS,
+                        READ_ATTEMPTS,
+                        pace(() -> inForce.get().fetchBytesPerSecond())),
                 ports.clock());
         Supplier<ObjectNames> names =
                 () -> new ObjectNames(config.prefix(), ports.cluster().image().clusterId());
@@ -143,14 +159,13 @@ public final class Tiering {
                 config.orphanAgeMs(),
                 config.deletedTopicsMs(),
                 twins::alone);
-        this.upkeep = new TierUpkeep(ports.vertx(), control, ports.directory(), ports.cluster(), tools);
+        this.checks = new CopyChecks(ports.directory(), loads, tools);
+        this.upkeep = new TierUpkeep(ports.vertx(), control, ports.directory(), ports.cluster(), tools, checks);
         this.backups = new Backups(ports.vertx(), control, ports.directory(), ports.cluster(), tools);
     }
 
-    private Pace uploadPace() {
-        return config.copyBytesPerSecond() == Long.MAX_VALUE
-                ? Pace.FREE
-                : new UploadPace(ports.vertx(), ports.clock(), config.copyBytesPerSecond());
+    private Pace pace(LongSupplier bytesPerSecond) {
+        return new StorePace(ports.vertx(), ports.clock(), bytesPerSecond);
     }
 
     /** A way to the store for who only reads, without a node. */
@@ -228,6 +243,11 @@ public final class Tiering {
         return new StoreLosses(ports.directory(), access, control, files, ports.clock());
     }
 
+    /** How far the copies of topics are. */
+    public StoreStanding standing() {
+        return new StoreStanding(ports.directory(), health, ports.clock());
+    }
+
     public StoreHealth health() {
         return health;
     }
@@ -235,8 +255,9 @@ public final class Tiering {
     /** What is wrong with the store for so long at least, or with who uses it: sentences by the names of alerts. */
     public Map<String, String> complaints(long lastingMs) {
         Map<String, String> complaints = new TreeMap<>();
-        health.complaint(lastingMs).ifPresent(sentence -> complaints.put("remote_store_away", sentence));
+        health.complaint(lastingMs).ifPresent(sentence -> complaints.put(AWAY, sentence));
         reads.complaint().ifPresent(sentence -> complaints.put("remote_records_unreadable", sentence));
+        checks.complaint().ifPresent(sentence -> complaints.put("remote_copies_missing", sentence));
         twins.complaint().ifPresent(sentence -> complaints.put("remote_store_shared", sentence));
         return complaints;
     }

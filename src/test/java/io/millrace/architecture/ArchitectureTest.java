@@ -339,6 +339,8 @@ class ArchitectureTest {
             .and()
             .doNotHaveFullyQualifiedName("io.millrace.tiering.TierFigures")
             .and()
+            .doNotHaveFullyQualifiedName("io.millrace.tiering.StoreStanding") // Ages of segments.
+            .and()
             .doNotHaveFullyQualifiedName("io.millrace.security.tls.RenewedKeys")
             .and()
             .doNotHaveFullyQualifiedName("io.millrace.security.login.SessionTokens")

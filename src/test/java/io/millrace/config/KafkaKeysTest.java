@@ -179,6 +179,7 @@ class KafkaKeysTest {
             value = {
                 "authorizer.class.name=com.example.OwnAuthorizer | access control",
                 "process.roles=controller | controllers only",
+                "rsm.config.encryption.enabled=true | does not encrypt",
                 "num.io.threads=many | num.io.threads",
                 "broker.id=-1 | as broker.id",
             })

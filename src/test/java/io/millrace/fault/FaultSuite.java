@@ -132,7 +132,8 @@ public final class FaultSuite {
                 MixedLoad load =
                         new MixedLoad(cluster, random, history, isLong(duration) ? home.resolve("streams") : null)) {
             try {
-                FaultReport report = strike(cluster, load, names, duration, random, () -> Files.exists(home.resolve(ENOUGH)));
+                FaultReport report =
+                        strike(cluster, load, names, duration, random, () -> Files.exists(home.resolve(ENOUGH)));
                 System.out.println(report.table());
                 report.complaints().forEach(System.out::println);
                 return report.complaints().isEmpty();
@@ -148,7 +149,12 @@ public final class FaultSuite {
 
     /** Each fault once, then any of them, and at last some time without any, in which nothing may go on growing. */
     private static FaultReport strike(
-            FaultCluster cluster, MixedLoad load, List<String> names, Duration duration, Random random, BooleanSupplier enough)
+            FaultCluster cluster,
+            MixedLoad load,
+            List<String> names,
+            Duration duration,
+            Random random,
+            BooleanSupplier enough)
             throws Exception {
         Duration calm = isLong(duration) ? duration.dividedBy(CALM_PART) : Duration.ZERO;
         load.records().limitTo(RECORD_BYTES_MAX, duration);

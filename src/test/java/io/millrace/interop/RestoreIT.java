@@ -338,7 +338,13 @@ class RestoreIT {
         HttpProbe http = new HttpProbe(node.http());
         Await.until(
                 "its files are gone",
-                () -> http.post("/admin/deleted-topics/orders/restore", "{}").status() == 200);
+                () -> http.post("/admin/deleted-topics/orders/restore?dry_run=true", "{}")
+                                .status()
+                        == 200);
+        assertThat(http.post("/admin/deleted-topics/orders/restore", "{}")
+                        .json()
+                        .getLong("records"))
+                .isGreaterThanOrEqualTo(end);
         try (KafkaConsumer<String, String> consumer = Clients.consumer(node.bootstrap(), Map.of())) {
             consumer.assign(List.of(ORDERS));
             consumer.seekToBeginning(List.of(ORDERS));

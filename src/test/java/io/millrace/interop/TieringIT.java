@@ -3,6 +3,7 @@ package io.millrace.interop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.testkit.Await;
+import io.millrace.testkit.ChildProcess;
 import io.millrace.testkit.Clients;
 import io.millrace.testkit.FatJarNode;
 import io.millrace.testkit.FaultyStore;
@@ -29,6 +30,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.AfterAll;
@@ -178,12 +180,7 @@ class TieringIT {
         assertThat(offset(partition, OffsetSpec.earliest()).offset()).isEqualTo(150);
         assertThat(read(partition, "read_uncommitted", RECORDS - 150).get(0).offset())
                 .isEqualTo(150);
-        String id = admin.describeTopics(List.of(partition.topic()))
-                .allTopicNames()
-                .get()
-                .get(partition.topic())
-                .topicId()
-                .toString();
+        String id = idOf(partition.topic());
         admin.deleteTopics(List.of(partition.topic())).all().get();
         Await.until("its objects are gone", () -> server.keys().stream().noneMatch(key -> key.contains(id)));
     }
@@ -239,12 +236,7 @@ class TieringIT {
         TopicPartition partition = topic("ended", Map.of());
         write(partition);
         awaitLocalStart(partition);
-        String id = admin.describeTopics(List.of("ended"))
-                .allTopicNames()
-                .get()
-                .get("ended")
-                .topicId()
-                .toString();
+        String id = idOf("ended");
 
         alter("ended", Map.of("remote.storage.enable", "false", "remote.log.delete.on.disable", "true"));
 
@@ -291,6 +283,121 @@ class TieringIT {
     }
 
     @Test
+    void showsWhatIsWhereAndWhatItCosts() throws Exception {
+        TopicPartition partition = topic("shown", Map.of());
+        write(partition);
+        awaitOffsets(partition, 0, 312, 415, 416, 100);
+
+        JsonObject shown =
+                new HttpProbe(node.http()).get("/admin/topics/shown/store").json();
+
+        assertThat(shown.getLong("store_objects")).isEqualTo(4);
+        assertThat(shown.getLong("store_bytes")).isBetween(4_160_000L, 4_200_000L);
+        assertThat(shown.getDouble("cost_per_month"))
+                .isEqualTo(shown.getLong("store_bytes") / (double) (1 << 30) * 0.023);
+        assertThat(shown.getLong("next_copy_in_ms")).isNotNegative();
+        assertThat(shown.getJsonArray("partitions").getJsonObject(0).getMap())
+                .containsEntry("store_end_offset", 416)
+                .containsEntry("disk_start_offset", 312);
+        try (ChildProcess command = FatJarNode.run(node.logDir(), "topic", "store", "shown", "--http", node.http())) {
+            assertThat(command.awaitExit(Await.PATIENCE)).isZero();
+            assertThat(command.story()).contains("has 4.2 MB in 4 objects", "on disks from", "312");
+        }
+    }
+
+    @Test
+    void refusesADefaultThatWouldCompactWhatIsInTheStore() throws Exception {
+        topic("a-whole", Map.of());
+
+        Object answer = Await.completed(alterNodes("log.cleanup.policy", "compact", OpType.SET));
+
+        assertThat(answer).asString().contains("a-whole", "cleanup.policy=delete");
+    }
+
+    @Test
+    void readsNoFasterThanItIsToldUntilItIsToldOtherwise() throws Exception {
+        TopicPartition partition = topic("paced", Map.of());
+        write(partition);
+        awaitLocalStart(partition);
+        String limit = "remote.log.manager.fetch.max.bytes.per.second";
+        HttpProbe http = new HttpProbe(node.http());
+        alterNodes(limit, "1", OpType.SET).get();
+        try {
+            http.get("/topics/paced/partitions/0/records?offset=0&timeout=1000");
+
+            assertThat(http.get("/topics/paced/partitions/0/records?offset=150&timeout=1000")
+                            .body())
+                    .doesNotContain("150x");
+        } finally {
+            alterNodes(limit, "", OpType.DELETE).get();
+        }
+        assertThat(read(partition, "read_uncommitted", RECORDS)).hasSize(RECORDS);
+    }
+
+    private static KafkaFuture<Void> alterNodes(String key, String value, OpType how) {
+        return admin.incrementalAlterConfigs(Map.of(
+                        new ConfigResource(ConfigResource.Type.BROKER, ""),
+                        List.of(new AlterConfigOp(new ConfigEntry(key, value), how))))
+                .all();
+    }
+
+    @Test
+    void copiesTheDisksAnewWhenAllObjectsAreGivenUp() throws Exception {
+        TopicPartition partition = topic("anew", Map.of());
+        write(partition);
+        awaitOffsets(partition, 0, 312, 415, 416, 100);
+        String id = idOf("anew");
+        node.kill();
+        for (String key : server.keys()) {
+            if (key.contains(id)) {
+                Files.delete(server.object(key));
+            }
+        }
+        node.start();
+
+        alter("anew", Map.of("remote.storage.enable", "false", "remote.log.delete.on.disable", "true"));
+        Await.until(
+                "it is on the disk alone",
+                () -> offset(partition, OffsetSpec.earliest()).offset() == 312);
+        alter("anew", Map.of("remote.storage.enable", "true"));
+        write(partition);
+
+        awaitLocalStart(partition, RECORDS);
+        assertThat(read(partition, "read_uncommitted", 2 * RECORDS - 312).get(0).offset())
+                .isEqualTo(312);
+    }
+
+    @Test
+    void saysWhatANodeLacksThatIsStartedWithoutItsStore() throws Exception {
+        TopicPartition partition = topic("forgotten", Map.of());
+        write(partition);
+        awaitLocalStart(partition);
+        node.kill();
+        node.set("remote.log.storage.system.enable", "false");
+        try {
+            node.start();
+
+            Await.until(
+                    "the alert",
+                    () -> new HttpProbe(node.http()).get("/admin/alerts").body().contains("has no object store"));
+            assertThat(node.story()).contains("has no object store");
+        } finally {
+            node.kill();
+            node.set("remote.log.storage.system.enable", "true");
+            node.start();
+        }
+    }
+
+    private static String idOf(String topic) throws Exception {
+        return admin.describeTopics(List.of(topic))
+                .allTopicNames()
+                .get()
+                .get(topic)
+                .topicId()
+                .toString();
+    }
+
+    @Test
     void waitsForAStoreThatIsAwayAndServesEverythingElse() throws Exception {
         TopicPartition partition = topic("patient", Map.of());
         write(partition);
@@ -316,12 +423,7 @@ class TieringIT {
         TopicPartition partition = topic("holed", Map.of());
         write(partition);
         awaitLocalStart(partition, 300); // Three objects at least.
-        String id = admin.describeTopics(List.of("holed"))
-                .allTopicNames()
-                .get()
-                .get("holed")
-                .topicId()
-                .toString();
+        String id = idOf("holed");
         List<String> objects = server.keys().stream()
                 .filter(key -> key.contains(id) && key.endsWith(".seg"))
                 .toList();

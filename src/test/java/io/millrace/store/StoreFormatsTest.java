@@ -6,9 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.millrace.cluster.TierMark;
 import io.millrace.common.AbortedTransaction;
 import io.millrace.store.SegmentTail.Chunk;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
 /** What is written to a bucket must open in every later version. */
@@ -19,10 +22,12 @@ class StoreFormatsTest {
                     new StoredSegment(10, 30, 2, 8, 2_000, 60, 98, 1, true)),
             List.of("old"));
     private static final SegmentTail TAIL = new SegmentTail(
-            List.of(new Chunk(10, 0, 1_500, 97), new Chunk(20, 1_500, 500, 98)),
-            List.of(new AbortedTransaction(3, 11, 15, 16)));
+            List.of(new Chunk(10, 0, 1_500, 97, OptionalInt.of(5)), new Chunk(20, 1_500, 500, 98, OptionalInt.of(-6))),
+            List.of(new AbortedTransaction(3, 11, 15, 16)),
+            OptionalLong.of(8));
 
-    private static final LogBackup BACKUP = LogBackup.EMPTY.with(new LogBackup.Piece(10, 20, 3, 9, 800));
+    private static final LogBackup BACKUP =
+            LogBackup.EMPTY.with(new LogBackup.Piece(10, 20, 3, 9, 800, OptionalInt.of(4)));
 
     /** Written by version 1; never to be changed. */
     private static final String BACKUP_1 = "4d52544201" + "00000001" + "000000000000000a" + "0000000000000014"
@@ -34,6 +39,33 @@ class StoreFormatsTest {
             + "00"
             + "000000000000000a000000000000001e00000002000000000000000800000000000007d00000003c000000000000006200"
             + "00000101" + "0000000100036f6c64";
+
+    /** The same, before objects had checksums of their own. */
+    private static final String TAIL_1 = "4d52545301" + "00000001" + "000000000000000a" + "0000000000000000"
+            + "000005dc" + "0000000000000061" + "00000000";
+
+    @Test
+    void readsWhatWasWrittenWithoutChecksums() throws UnreadableObjectException {
+        SegmentTail tail = SegmentTail.of(LIST.segments().get(1), framed(TAIL_1));
+        LogBackup backup = LogBackup.of(framed(BACKUP_1));
+
+        assertThat(tail.chunks()).containsExactly(new Chunk(10, 0, 1_500, 97, OptionalInt.empty()));
+        assertThat(backup.pieces()).containsExactly(new LogBackup.Piece(10, 20, 3, 9, 800, OptionalInt.empty()));
+    }
+
+    private static byte[] framed(String hex) {
+        byte[] content = HexFormat.of().parseHex(hex);
+        return ByteBuffer.allocate(content.length + Integer.BYTES)
+                .put(content)
+                .putInt(ObjectSums.of(content, content.length))
+                .array();
+    }
+
+    @Test
+    void takesNoObjectForAnother() {
+        assertThatThrownBy(() -> SegmentTail.of(LIST.segments().get(0), TAIL.toBytes()))
+                .hasMessageContaining("another object");
+    }
 
     @Test
     void readsListsOfVersionOne() throws UnreadableObjectException {

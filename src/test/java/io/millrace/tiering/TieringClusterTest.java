@@ -112,7 +112,7 @@ class TieringClusterTest {
                         new Random(id),
                         directory.resolve("cache-" + id),
                         Map.of()),
-                config.with("remote.delete.delay.ms", "100").remoteStore().orElseThrow());
+                config.with("remote.delete.delay.ms", "100").remoteStore()::orElseThrow);
         tiering.start();
         tierings.put(id, tiering);
     }

@@ -88,7 +88,7 @@ class UnreadableRecordsTest {
                         new Random(1),
                         cache,
                         Map.of()),
-                config.remoteStore().orElseThrow());
+                config.remoteStore()::orElseThrow);
         tiering.start();
         coldReads = new BlockingPool(node.vertx, "test-reads", 2);
         fetches = new HostedFetchService(
@@ -203,6 +203,74 @@ class UnreadableRecordsTest {
         memory.put(keys.get(2), sound);
         awaitWell();
         isRead(0);
+    }
+
+    @Test
+    void findsAChangedOffsetWhichTheChecksumOfABatchLeavesOut() {
+        String key = objects().get(1);
+        Buffer sound = memory.remove(key);
+
+        memory.put(key, sound.copy().setByte(6, (byte) (sound.getByte(6) ^ 0x10)));
+
+        isRefused(baseOffset(key), key, "damaged");
+    }
+
+    @Test
+    void findsAnotherObjectInThePlaceOfOne() {
+        List<String> keys = objects();
+        Buffer other = memory.remove(keys.get(3));
+        memory.put(keys.get(3), other);
+
+        memory.put(keys.get(1), other);
+
+        isRefused(baseOffset(keys.get(1)), keys.get(1), "cannot be used");
+    }
+
+    @Test
+    void writesAnObjectAgainThatIsGoneBeforeItsFileIs() {
+        long onDisk = keepFiles();
+        String key = objects().stream()
+                .filter(name -> baseOffset(name) >= onDisk)
+                .findFirst()
+                .orElseThrow();
+        Buffer written = memory.remove(key);
+
+        faulty.faults((method, path) -> StoreFault.NONE);
+
+        Await.until("its file goes", () -> hosted().log().logStartOffset() > baseOffset(key));
+        isRead(baseOffset(key));
+        assertThat(memory.remove(key)).isEqualTo(written);
+    }
+
+    @Test
+    void keepsFilesWhoseCopiesAreInAnotherBucket() throws IOException {
+        long onDisk = keepFiles();
+        await(tiering.stop());
+        await(coldReads.drain());
+        memory.keys().forEach(memory::remove);
+        faulty.faults((method, path) -> StoreFault.NONE);
+
+        open();
+
+        Await.until("the alert", () -> tiering.complaints(0).containsKey("remote_copies_missing"));
+        assertThat(tiering.complaints(0).get("remote_copies_missing")).contains("from offset " + onDisk, ".manifest");
+        assertThat(hosted().log().logStartOffset()).isEqualTo(onDisk);
+        isRead(onDisk);
+    }
+
+    /** Has more segments copied whose files stay, since the store lets nobody look; returns where the files begin. */
+    private long keepFiles() {
+        Await.until("all is copied", () -> NextCopy.of(hosted(), 0).waitingSegments() == 0);
+        long copied = hosted().tier().orElseThrow().endOffset();
+        faulty.faults((method, path) -> method.equals("GET") && path.endsWith(".seg") && baseOffset(path) >= copied
+                ? StoreFault.BUSY
+                : StoreFault.NONE);
+        write();
+        Await.until(
+                "files wait",
+                () -> hosted().log().logStartOffset() == copied
+                        && hosted().storeHold().wantedEnd() > copied);
+        return copied;
     }
 
     @Test

@@ -11,7 +11,8 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "topic",
         synopsisSubcommandLabel = "COMMAND",
-        description = "Create, list, describe, change, delete and restore topics.")
+        description =
+                "Create, list, describe, change, delete and restore topics; show what of them is in an object store.")
 public final class TopicCommand implements Runnable {
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -23,6 +24,7 @@ public final class TopicCommand implements Runnable {
                 .addSubcommand("describe", new TopicDescribeCommand(console))
                 .addSubcommand("alter", new TopicAlterCommand(console))
                 .addSubcommand("delete", new TopicDeleteCommand(console))
+                .addSubcommand("store", new TopicStoreCommand(console))
                 .addSubcommand("restore", new TopicRestoreCommand(console));
     }
 

@@ -68,7 +68,8 @@ final class TopicRestoreCommand implements Callable<Integer> {
         JsonObject restored = node.node().post(path, new JsonObject());
         console.say("Topic " + restored.getString("topic") + " is back with "
                 + Wording.count(restored.getInteger("partitions"), "partition")
-                + " and what of it was in the object store.");
+                + " and the " + Wording.count(restored.getLong("records"), "record")
+                + " of it that were in the object store.");
         return ExitCode.OK;
     }
 
@@ -77,12 +78,13 @@ final class TopicRestoreCommand implements Callable<Integer> {
             console.say("No deleted topic can be brought back.");
             return;
         }
-        Table table = new Table("topic", "partitions", "until", "id");
+        Table table = new Table("topic", "partitions", "records", "until", "id");
         topics.stream()
                 .map(JsonObject.class::cast)
                 .forEach(one -> table.row(
                         one.getString("name"),
                         one.getInteger("partitions"),
+                        one.getLong("records"),
                         one.getString("until", "-"),
                         one.getString("id")));
         table.print(console);

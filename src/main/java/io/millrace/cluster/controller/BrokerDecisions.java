@@ -56,7 +56,7 @@ public final class BrokerDecisions {
         if (onlyHere > 0 && !before.map(BrokerRegistration::incarnation).equals(Optional.of(RESTORED))) {
             return refuse(
                     Reason.INVALID_REQUEST,
-                    "Node %d starts with new directories, but the only up-to-date copies of %d partitions were on its old ones. Start it with those. If they are lost, give up first what only they had: in the console, the page of broker %d lists these partitions under 'Its disk is lost', and each can begin anew."
+                    "Node %d starts with new directories, but the only up-to-date copies of %d partitions were on its old ones. Start it with those. If they are lost, give up first what only they had: in the console, the page of broker %d lists these partitions under 'Its disk is lost', and each can begin anew. 'millrace partition reassign' to a node that runs, then 'millrace partition elect --unclean', does the same. What is in an object store stays."
                             .formatted(start.nodeId(), onlyHere, start.nodeId()));
         }
         BrokerRegistration registered = new BrokerRegistration(

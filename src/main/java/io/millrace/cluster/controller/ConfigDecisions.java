@@ -159,8 +159,32 @@ final class ConfigDecisions {
                     return Outcome.refused(Reason.INVALID_REQUEST, complaint.get());
                 }
             }
+            Optional<String> tiered = newlyCompactedInStore(image, done.value());
+            if (tiered.isPresent()) {
+                return Outcome.refused(
+                        Reason.INVALID_CONFIG,
+                        "Topic " + tiered.get() + " keeps records in the object store and would be compacted by that"
+                                + " default: set cleanup.policy=delete for each such topic first.");
+            }
         }
         return after.map(overrides -> new BrokerConfigChanged(nodeId, overrides));
+    }
+
+    /** A topic with copies in the store whose policy is a default that these overrides turn to compaction. */
+    private Optional<String> newlyCompactedInStore(ClusterImage image, Map<String, String> overrides) {
+        BrokerConfig now = EffectiveConfigs.ofBroker(startup, image);
+        BrokerConfig then = startup.withDynamic(overrides, Map.of());
+        if (TopicConfig.of(now, Map.of()).asksForCompaction()
+                || !TopicConfig.of(then, Map.of()).asksForCompaction()) {
+            return Optional.empty();
+        }
+        return image.topicsByName().values().stream()
+                .filter(topic -> {
+                    TopicConfig config = EffectiveConfigs.ofTopic(then, topic);
+                    return config.tier().enabled() && config.asksForCompaction();
+                })
+                .map(TopicRegistration::name)
+                .min(String::compareTo);
     }
 
     /** What {@code before} becomes; lists grow and shrink from their effective value, which may be a default. */

@@ -28,12 +28,7 @@ record KafkaFeatures(String reason, List<String> names) {
             new KafkaFeatures("it is not a key that one listener may have for itself", List.of("listener.name.")),
             new KafkaFeatures(
                     "tiered storage works without it",
-                    List.of(
-                            "follower.fetch.last.tiered.offset.enable",
-                            "log.remote.copy.lag.",
-                            "remote.",
-                            "rlmm.config.",
-                            "rsm.config.")),
+                    List.of("follower.fetch.last.tiered.offset.enable", "remote.", "rlmm.config.", "rsm.config.")),
             new KafkaFeatures(
                     "share groups have one assignor, and this is done when it is due",
                     List.of(

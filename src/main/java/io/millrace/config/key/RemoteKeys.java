@@ -2,11 +2,13 @@ package io.millrace.config.key;
 
 import static io.millrace.config.key.ConfigKey.broker;
 import static io.millrace.config.key.ConfigType.BOOLEAN;
+import static io.millrace.config.key.ConfigType.DOUBLE;
 import static io.millrace.config.key.ConfigType.LONG;
 import static io.millrace.config.key.ConfigType.PASSWORD;
 import static io.millrace.config.key.ConfigType.STRING;
 import static io.millrace.config.key.ValueRule.any;
 import static io.millrace.config.key.ValueRule.atLeast;
+import static io.millrace.config.key.ValueRule.between;
 import static io.millrace.config.key.ValueRule.oneOf;
 
 import java.util.List;
@@ -118,11 +120,27 @@ final class RemoteKeys {
                         atLeast(1),
                         "How often a leader looks for segments to copy to the store, and for objects to delete there."),
                 broker(
-                        "remote.log.manager.copy.max.bytes.per.second",
-                        LONG,
-                        "9223372036854775807",
-                        atLeast(1),
-                        "How fast a node sends segments to the store."),
+                                "remote.log.manager.copy.max.bytes.per.second",
+                                LONG,
+                                "9223372036854775807",
+                                atLeast(1),
+                                "How fast a node sends segments to the store.")
+                        .dynamic(),
+                broker(
+                                "remote.log.manager.fetch.max.bytes.per.second",
+                                LONG,
+                                "9223372036854775807",
+                                atLeast(1),
+                                "How fast a node reads records from the store; readers of old records wait for it.")
+                        .dynamic(),
+                broker(
+                                "remote.store.price.gb.month",
+                                DOUBLE,
+                                "0.023",
+                                between(0, 1_000_000),
+                                "What the store takes for keeping a GiB for a month, to show what topics cost; the default is in"
+                                        + " dollars, at AWS.")
+                        .dynamic(),
                 broker(
                         "remote.delete.delay.ms",
                         LONG,

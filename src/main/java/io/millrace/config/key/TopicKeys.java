@@ -337,18 +337,20 @@ final class TopicKeys {
                         any(),
                         "Whether everything in the store is deleted when remote.storage.enable is turned off; it must be."),
                 topic(
-                        "remote.copy.lag.ms",
-                        LONG,
-                        "0",
-                        atLeast(-1),
-                        "Age at which full segments are copied, if remote.copy.lag.bytes does not say so before; 0: at once, -1:"
-                                + " when local.retention.ms is over."),
+                                "remote.copy.lag.ms",
+                                LONG,
+                                "0",
+                                atLeast(-1),
+                                "Age at which full segments are copied, if remote.copy.lag.bytes does not say so before; 0: at once, -1:"
+                                        + " when local.retention.ms is over.")
+                        .fallsBackTo("log.remote.copy.lag.ms"),
                 topic(
-                        "remote.copy.lag.bytes",
-                        LONG,
-                        "-1",
-                        atLeast(-1),
-                        "Size of what is behind a full segment at which it is copied; -1: as local.retention.bytes."),
+                                "remote.copy.lag.bytes",
+                                LONG,
+                                "-1",
+                                atLeast(-1),
+                                "Size of what is behind a full segment at which it is copied; -1: as local.retention.bytes.")
+                        .fallsBackTo("log.remote.copy.lag.bytes"),
                 topic(
                                 "local.retention.ms",
                                 LONG,

@@ -6,7 +6,7 @@ import java.io.IOException;
 public final class DamagedBytesException extends IOException {
     private static final long serialVersionUID = 1L;
 
-    DamagedBytesException(String clause) {
+    public DamagedBytesException(String clause) {
         super(clause);
     }
 }

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.zip.CRC32C;
 
 /**
  * Records of a full segment that are to be copied to the object store, looked through: every batch is whole. Holds the file until it is
@@ -29,8 +30,8 @@ public final class SegmentCopy implements AutoCloseable {
     private int firstEpoch = -1;
     private int lastEpoch = -1;
 
-    /** Batches that are read back together. Immutable. */
-    public record Chunk(long baseOffset, long position, int sizeBytes, long largestTimestampMs) {}
+    /** Batches that are read back together, with the CRC32C of all their bytes. Immutable. */
+    public record Chunk(long baseOffset, long position, int sizeBytes, long largestTimestampMs, int crc) {}
 
     private SegmentCopy(
             SegmentFile file,
@@ -97,6 +98,7 @@ public final class SegmentCopy implements AutoCloseable {
 
     private void look() throws IOException {
         long[] begun = {baseOffset, position, -1};
+        CRC32C crc = new CRC32C();
         new BatchScan()
                 .run(file::readFully, position, file.sizeBytes(), file.path().toString(), (batch, at, bytes) -> {
                     if (firstEpoch < 0) {
@@ -104,15 +106,19 @@ public final class SegmentCopy implements AutoCloseable {
                     }
                     lastEpoch = batch.leaderEpoch();
                     if (at - begun[1] >= CHUNK_BYTES) {
-                        chunks.add(new Chunk(begun[0], begun[1] - position, (int) (at - begun[1]), begun[2]));
+                        chunks.add(new Chunk(
+                                begun[0], begun[1] - position, (int) (at - begun[1]), begun[2], (int) crc.getValue()));
+                        crc.reset();
                         begun[0] = batch.baseOffset();
                         begun[1] = at;
                         begun[2] = -1;
                     }
                     begun[2] = Math.max(begun[2], batch.maxTimestampMs());
+                    crc.update(bytes.duplicate());
                     sums.add(bytes);
                 });
-        chunks.add(new Chunk(begun[0], begun[1] - position, (int) (file.sizeBytes() - begun[1]), begun[2]));
+        chunks.add(new Chunk(
+                begun[0], begun[1] - position, (int) (file.sizeBytes() - begun[1]), begun[2], (int) crc.getValue()));
     }
 
     public long baseOffset() {

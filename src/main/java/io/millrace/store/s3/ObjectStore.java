@@ -151,6 +151,10 @@ public final class ObjectStore {
 
     /** As {@link #read(String, long, int)}, into the first bytes of an array, which is lent until this completes. */
     public Future<Void> read(String key, long position, int length, byte[] into) {
+        return settings.pace().admit(length).compose(now -> readNow(key, position, length, into));
+    }
+
+    private Future<Void> readNow(String key, long position, int length, byte[] into) {
         return again(
                         () -> {
                             Intake intake = Intake.into(into, length, ERROR_BYTES);

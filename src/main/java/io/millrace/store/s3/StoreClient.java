@@ -46,6 +46,7 @@ final class StoreClient {
         HttpClientOptions options = new HttpClientOptions()
                 .setConnectTimeout(CONNECT_TIMEOUT_MS)
                 .setKeepAliveTimeout(20)
+                .setMaxChunkSize(PIECE_BYTES) // Else each 8 KB of an answer take the whole way through the client.
                 .setDecompressionSupported(false);
         if (settings.address().tls() && OpenSSLEngineOptions.isAvailable()) {
             options.setSslEngineOptions(new OpenSSLEngineOptions()); // The JDK's own would take a core for 20 MB/s.

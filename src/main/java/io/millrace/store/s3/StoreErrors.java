@@ -5,6 +5,7 @@ import io.millrace.common.SocketReasons;
 import io.millrace.store.s3.StoreFailure.Kind;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
+import javax.net.ssl.SSLException;
 
 /** Says in a sentence what a store does not like, and what to do. Stateless. */
 final class StoreErrors {
@@ -30,7 +31,9 @@ final class StoreErrors {
         return switch (code) {
             case "NoSuchBucket" -> refused(address, "it does not exist. Create it, or correct remote.store.bucket.");
             case "InvalidAccessKeyId" ->
-                refused(address, "the store does not know the access key. Correct remote.store.access.key.");
+                refused(
+                        address,
+                        "the store does not know the access key. Correct remote.store.access.key, or without it remote.store.credentials.file or AWS_ACCESS_KEY_ID.");
             case "SignatureDoesNotMatch" ->
                 refused(
                         address,
@@ -115,6 +118,9 @@ final class StoreErrors {
                 ? said
                 : new StoreFailure(
                         Kind.TEMPORARY,
-                        "The object store (" + address + ") does not answer: " + SocketReasons.of(cause) + ".");
+                        "The object store (" + address + ") does not answer: " + SocketReasons.of(cause) + "."
+                                + (cause instanceof SSLException
+                                        ? " Check whether remote.store.endpoint speaks https, and whether Java trusts its certificate."
+                                        : ""));
     }
 }

@@ -1,10 +1,12 @@
-package io.millrace.http.admin;
+package io.millrace.http.store;
 
 import static io.millrace.http.Needs.onCluster;
 import static io.millrace.security.access.Operation.ALTER;
 import static io.millrace.security.access.Operation.DESCRIBE;
 
+import io.millrace.cluster.ClusterView;
 import io.millrace.cluster.ShelvedTopic;
+import io.millrace.cluster.TierMark;
 import io.millrace.cluster.TopicRegistration;
 import io.millrace.cluster.controller.RestoreTopic;
 import io.millrace.common.TopicId;
@@ -24,15 +26,20 @@ import java.util.Optional;
 
 /** Deleted topics whose records are still in the object store, and the way back. Thread-safe because it has no mutable state. */
 public final class DeletedTopicResource {
+    private final ClusterView cluster;
     private final TopicService topics;
+    private final TopicService tentative;
 
-    public DeletedTopicResource(TopicService topics) {
+    /** @param tentative decides and changes nothing */
+    public DeletedTopicResource(ClusterView cluster, TopicService topics, TopicService tentative) {
+        this.cluster = cluster;
         this.topics = topics;
+        this.tentative = tentative;
     }
 
     public void addTo(RouteTable.Builder routes) {
         routes.get("/admin/deleted-topics", onCluster(DESCRIBE), this::list)
-                .post("/admin/deleted-topics/{topic}/restore", onCluster(ALTER), this::restore, "id", "as");
+                .post("/admin/deleted-topics/{topic}/restore", onCluster(ALTER), this::restore, "id", "as", "dry_run");
     }
 
     private Future<ApiReply> list(ApiRequest request) {
@@ -42,17 +49,14 @@ public final class DeletedTopicResource {
                     .sorted(Comparator.<ShelvedTopic, String>comparing(
                                     shelved -> shelved.topic().name())
                             .thenComparing(ShelvedTopic::untilMs, Comparator.reverseOrder()))
-                    .map(DeletedTopicResource::toJson)
+                    .map(this::toJson)
                     .forEach(shown::add);
             return ApiReply.json(new JsonObject().put("topics", shown));
         });
     }
 
-    private static JsonObject toJson(ShelvedTopic shelved) {
-        JsonObject shown = new JsonObject()
-                .put("name", shelved.topic().name())
-                .put("id", shelved.topic().id().toString())
-                .put("partitions", shelved.topic().partitions().size());
+    private JsonObject toJson(ShelvedTopic shelved) {
+        JsonObject shown = stored(shelved.topic()).put("name", shelved.topic().name());
         return shelved.untilMs() == 0
                 ? shown
                 : shown.put("until", Instant.ofEpochMilli(shelved.untilMs()).toString());
@@ -66,12 +70,32 @@ public final class DeletedTopicResource {
                                 ProblemCode.UNPROCESSABLE,
                                 "'" + text + "' is not the id of a topic: GET /admin/deleted-topics has them.")));
         RestoreTopic command = new RestoreTopic(request.pathParameter("topic"), id, request.queryParameter("as"));
-        return topics.restore(command).map(outcome -> {
+        boolean dryRun = request.querySwitch("dry_run");
+        return (dryRun ? tentative : topics).restore(command).map(outcome -> {
             TopicRegistration restored = Problems.valueOf(outcome);
-            return ApiReply.json(new JsonObject()
-                    .put("topic", restored.name())
-                    .put("id", restored.id().toString())
-                    .put("partitions", restored.partitions().size()));
+            return ApiReply.json(stored(restored).put("topic", restored.name()).put("dry_run", dryRun));
         });
+    }
+
+    /** What comes back of a topic: the offsets of each partition that are in the store. */
+    private JsonObject stored(TopicRegistration topic) {
+        JsonArray offsets = new JsonArray();
+        long records = 0;
+        for (int partition = 0; partition < topic.partitions().size(); partition++) {
+            Optional<TierMark> mark =
+                    cluster.image().tier(topic.id(), partition).filter(known -> !known.isEmpty());
+            if (mark.isPresent()) {
+                records += mark.get().endOffset() - mark.get().startOffset();
+                offsets.add(new JsonObject()
+                        .put("partition", partition)
+                        .put("start_offset", mark.get().startOffset())
+                        .put("end_offset", mark.get().endOffset()));
+            }
+        }
+        return new JsonObject()
+                .put("id", topic.id().toString())
+                .put("partitions", topic.partitions().size())
+                .put("records", records)
+                .put("offsets", offsets);
     }
 }

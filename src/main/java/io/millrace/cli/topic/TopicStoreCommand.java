@@ -1,0 +1,98 @@
+package io.millrace.cli.topic;
+
+import io.millrace.cli.client.NodeHttp;
+import io.millrace.cli.client.NodeOptions;
+import io.millrace.cli.terminal.Console;
+import io.millrace.cli.terminal.ExitCode;
+import io.millrace.cli.terminal.Table;
+import io.millrace.cli.terminal.Wording;
+import io.millrace.common.text.Amounts;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** Shows what of a topic is in the object store and what on disks. */
+@Command(
+        name = "store",
+        description = "Show what of a topic is in the object store, what that costs, and when the next copy is due.")
+final class TopicStoreCommand implements Callable<Integer> {
+    private final Console console;
+
+    @Mixin
+    private NodeOptions node = new NodeOptions();
+
+    @Parameters(paramLabel = "topic", description = "Name of the topic.")
+    private String topic = "";
+
+    TopicStoreCommand(Console console) {
+        this.console = console;
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+        JsonObject stored = node.node().ask("/admin/topics/" + NodeHttp.escaped(topic) + "/store");
+        if (!stored.getBoolean("enabled") && stored.getLong("store_objects") == 0) {
+            console.say("Topic " + topic + " is on disks alone: remote.storage.enable=true has it copied to a store.");
+            return ExitCode.OK;
+        }
+        console.line(String.format(
+                Locale.ROOT,
+                "Topic %s has %s in %s, for %.2f a month (remote.store.price.gb.month), and %s on the disks of its leaders.",
+                topic,
+                bytes(stored, "store_bytes"),
+                Wording.count(stored.getLong("store_objects"), "object"),
+                stored.getDouble("cost_per_month"),
+                bytes(stored, "disk_bytes")));
+        for (JsonObject away : entries(stored, "away")) {
+            console.line("Node %d has not been able to use the store for %s. %s"
+                    .formatted(
+                            away.getInteger("broker"),
+                            Amounts.duration(away.getLong("seconds") * 1_000),
+                            Objects.toString(away.getString("reason"), "Its log says why.")));
+        }
+        stored.getJsonArray("unanswered")
+                .forEach(silent -> console.note("Node " + silent + " did not answer: its disks are not counted."));
+        partitions(stored).print(console);
+        return ExitCode.OK;
+    }
+
+    private static Table partitions(JsonObject stored) {
+        Table table =
+                new Table("partition", "start", "in the store before", "there", "on disks from", "here", "next copy");
+        for (JsonObject partition : entries(stored, "partitions")) {
+            table.row(
+                    partition.getInteger("partition"),
+                    Objects.toString(partition.getLong("start_offset"), "-"),
+                    Objects.toString(partition.getLong("store_end_offset"), "-"),
+                    bytes(partition, "store_bytes"),
+                    Objects.toString(partition.getLong("disk_start_offset"), "-"),
+                    bytes(partition, "disk_bytes"),
+                    nextCopy(partition));
+        }
+        return table;
+    }
+
+    private static String nextCopy(JsonObject partition) {
+        Long dueInMs = partition.getLong("next_copy_in_ms");
+        if (dueInMs == null) {
+            return "-";
+        }
+        return partition.getLong("waiting_bytes") > 0
+                ? bytes(partition, "waiting_bytes") + " wait"
+                : "within " + Amounts.duration(dueInMs);
+    }
+
+    private static String bytes(JsonObject of, String field) {
+        Long bytes = of.getLong(field);
+        return bytes == null ? "-" : Wording.bytes(bytes.doubleValue());
+    }
+
+    private static List<JsonObject> entries(JsonObject stored, String field) {
+        return stored.getJsonArray(field).stream().map(JsonObject.class::cast).toList();
+    }
+}

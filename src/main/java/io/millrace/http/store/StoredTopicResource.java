@@ -1,0 +1,155 @@
+package io.millrace.http.store;
+
+import static io.millrace.http.Needs.onTopic;
+import static io.millrace.security.access.Operation.DESCRIBE;
+
+import io.millrace.cluster.ClusterView;
+import io.millrace.cluster.PartitionRegistration;
+import io.millrace.cluster.TierMark;
+import io.millrace.cluster.TopicRegistration;
+import io.millrace.config.RemoteStoreConfig;
+import io.millrace.http.ApiReply;
+import io.millrace.http.ApiRequest;
+import io.millrace.http.Right;
+import io.millrace.http.RouteTable;
+import io.millrace.http.bridge.TopicViews;
+import io.millrace.http.cluster.EveryNode;
+import io.millrace.http.cluster.EveryNode.Answers;
+import io.millrace.service.metadata.ConfigService;
+import io.millrace.tiering.StoreStanding;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+
+/**
+ * What of a topic is in the object store and what on disks, what that costs, and when the next copy is due. Each node answers for what it
+ * leads. Thread-safe because it has no mutable state.
+ */
+public final class StoredTopicResource {
+    private static final String HERE = "store";
+    private static final String NEXT_COPY = "next_copy_in_ms";
+    private static final double GIGABYTE = 1 << 30;
+
+    private final ClusterView cluster;
+    private final TopicViews views;
+    private final ConfigService configs;
+    private final Optional<StoreStanding> standing;
+    private final EveryNode nodes;
+    private final int nodeId;
+
+    /** @param standing empty on a node without a store */
+    public StoredTopicResource(
+            ClusterView cluster, ConfigService configs, Optional<StoreStanding> standing, EveryNode nodes, int nodeId) {
+        this.cluster = cluster;
+        this.views = new TopicViews(cluster);
+        this.configs = configs;
+        this.standing = standing;
+        this.nodes = nodes;
+        this.nodeId = nodeId;
+    }
+
+    public void addTo(RouteTable.Builder routes) {
+        nodes.registerNow(HERE, this::here);
+        routes.get("/admin/topics/{topic}/store", onTopic(DESCRIBE), this::stored);
+    }
+
+    /** An entry for each partition that is led here, and one without a partition where the store is away. */
+    private JsonArray here(ApiRequest request) {
+        JsonArray here = new JsonArray();
+        standing.ifPresent(store -> {
+            store.of(views.topic(request).id()).forEach(led -> here.add(toJson(led)));
+            store.away()
+                    .ifPresent(away -> here.add(new JsonObject()
+                            .put("broker", nodeId)
+                            .put("seconds", away.seconds())
+                            .put("reason", away.sentence())));
+        });
+        return here;
+    }
+
+    private static JsonObject toJson(StoreStanding.Led led) {
+        OptionalLong dueInMs = led.next().dueInMs();
+        return new JsonObject()
+                .put("partition", led.partition())
+                .put("start_offset", led.firstOffset())
+                .put("disk_start_offset", led.diskStartOffset())
+                .put("disk_bytes", led.diskBytes())
+                .put("waiting_bytes", led.next().waitingBytes())
+                .put(NEXT_COPY, dueInMs.isPresent() ? dueInMs.getAsLong() : null);
+    }
+
+    private Future<ApiReply> stored(ApiRequest request) {
+        TopicRegistration topic = views.topic(request);
+        List<Integer> leaders = topic.partitions().stream()
+                .filter(PartitionRegistration::hasLeader)
+                .map(PartitionRegistration::leader)
+                .distinct()
+                .sorted()
+                .toList();
+        boolean toldWhy = request.rights().have(Right.onCluster(DESCRIBE)); // It names the store and its bucket.
+        return nodes.ask(HERE, request, leaders).map(answers -> ApiReply.json(toJson(topic, answers, toldWhy)));
+    }
+
+    private JsonObject toJson(TopicRegistration topic, Answers answers, boolean toldWhy) {
+        Map<Integer, JsonObject> led = new HashMap<>();
+        JsonArray away = new JsonArray();
+        for (JsonObject found : answers.found()) {
+            if (found.containsKey("partition")) {
+                led.put(found.getInteger("partition"), found);
+            } else {
+                away.add(toldWhy ? found : found.putNull("reason"));
+            }
+        }
+        List<JsonObject> partitions = topic.partitions().stream()
+                .map(PartitionRegistration::partition)
+                .map(number -> withStore(topic, number, led.getOrDefault(number, new JsonObject())))
+                .toList();
+        long storeBytes = sum(partitions, "store_bytes");
+        double price = configs.effective()
+                .remoteStore()
+                .map(RemoteStoreConfig::pricePerGbMonth)
+                .orElse(0.0);
+        return new JsonObject()
+                .put("topic", topic.name())
+                .put("enabled", configs.effective(topic).tier().enabled())
+                .put("store_bytes", storeBytes)
+                .put("store_objects", sum(partitions, "store_objects"))
+                .put("cost_per_month", storeBytes / GIGABYTE * price)
+                .put("disk_bytes", sum(partitions, "disk_bytes"))
+                .put("waiting_bytes", sum(partitions, "waiting_bytes"))
+                .put(
+                        NEXT_COPY,
+                        numbers(partitions, NEXT_COPY).min(Long::compare).orElse(null))
+                .put("away", away)
+                .put("partitions", new JsonArray(partitions))
+                .put("unanswered", answers.unanswered());
+    }
+
+    /** The metadata has that, also of a partition that nobody leads. */
+    private JsonObject withStore(TopicRegistration topic, int partition, JsonObject led) {
+        Optional<TierMark> mark = cluster.image().tier(topic.id(), partition);
+        return led.put("partition", partition)
+                .put(
+                        "store_end_offset",
+                        mark.filter(known -> !known.isEmpty())
+                                .map(TierMark::endOffset)
+                                .orElse(null))
+                .put("store_bytes", mark.map(TierMark::sizeBytes).orElse(0L))
+                .put("store_objects", mark.map(TierMark::segments).orElse(0));
+    }
+
+    private static long sum(List<JsonObject> partitions, String field) {
+        return numbers(partitions, field).mapToLong(Long::longValue).sum();
+    }
+
+    private static Stream<Long> numbers(List<JsonObject> partitions, String field) {
+        return partitions.stream().map(partition -> partition.getLong(field)).filter(Objects::nonNull);
+    }
+}

@@ -1,0 +1,174 @@
+package io.millrace.tiering;
+
+import io.millrace.cluster.TierKey;
+import io.millrace.cluster.TierMark;
+import io.millrace.common.text.Amounts;
+import io.millrace.partition.HostedPartition;
+import io.millrace.partition.PartitionDirectory;
+import io.millrace.partition.StoreHold;
+import io.millrace.storage.tier.SegmentCopy;
+import io.millrace.store.StoredSegment;
+import io.millrace.store.s3.StoreFailure;
+import io.millrace.store.s3.StoreSettings;
+import io.vertx.core.Future;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Looks into the store for the copies of files that are about to go ({@link StoreHold}), on leaders and followers alike. An object that is
+ * gone or is another one is written again from the file; where that cannot be done, the file stays and people are told.
+ *
+ * <p>Owned by the context of {@link ChunkLoads}; {@link #complaint} is for any thread.
+ */
+final class CopyChecks {
+    private static final Logger log = LoggerFactory.getLogger(CopyChecks.class);
+
+    private static final int AT_ONCE = 8;
+
+    private final PartitionDirectory directory;
+    private final ChunkLoads loads;
+    private final LeaderCopies.Tools tools;
+    private final Deque<HostedPartition> due = new ArrayDeque<>();
+    private final Set<HostedPartition> underWay = new HashSet<>();
+
+    /** The object of each partition that was written again last: one that cannot be read even then is not sent over and over. */
+    private final Map<HostedPartition, StoredSegment> rewritten = new HashMap<>();
+
+    private final Map<HostedPartition, String> held = new ConcurrentHashMap<>();
+    private boolean stopped;
+
+    CopyChecks(PartitionDirectory directory, ChunkLoads loads, LeaderCopies.Tools tools) {
+        this.directory = directory;
+        this.loads = loads;
+        this.tools = tools;
+    }
+
+    /** To be called every so often. */
+    void look() {
+        Set<HostedPartition> waiting = new HashSet<>();
+        directory.all().stream().filter(hosted -> unseen(hosted).isPresent()).forEach(waiting::add);
+        held.keySet().retainAll(waiting);
+        rewritten.keySet().retainAll(waiting);
+        due.retainAll(waiting); // Those that were left last time go first.
+        waiting.removeAll(underWay);
+        due.forEach(waiting::remove);
+        due.addAll(waiting);
+        pump();
+    }
+
+    /** Begins nothing any more; what is under way ends with the connections to the store. */
+    void stop() {
+        stopped = true;
+        due.clear();
+    }
+
+    /** The first offset whose file waits for a look at its copy. */
+    private static Optional<Long> unseen(HostedPartition hosted) {
+        StoreHold hold = hosted.storeHold();
+        return hosted.tier()
+                .filter(mark -> hosted.log().config().tier().enabled())
+                .flatMap(mark -> Optional.of(Math.max(
+                                Math.max(hold.seenEnd(), mark.startOffset()),
+                                hosted.log().logStartOffset()))
+                        .filter(offset -> offset < hold.wantedEnd() && mark.has(offset)));
+    }
+
+    private void pump() {
+        while (underWay.size() < AT_ONCE && !due.isEmpty()) {
+            HostedPartition hosted = due.removeFirst();
+            underWay.add(hosted);
+            check(hosted).onComplete(done -> {
+                underWay.remove(hosted);
+                note(hosted, done.cause());
+                pump();
+            });
+        }
+    }
+
+    private Future<Void> check(HostedPartition hosted) {
+        Optional<Long> offset = unseen(hosted);
+        Optional<TierMark> mark = hosted.tier();
+        if (offset.isEmpty() || mark.isEmpty()) {
+            return Future.succeededFuture();
+        }
+        TierKey key = TieredReads.keyOf(hosted);
+        return loads.segment(key, mark.get(), offset.get())
+                .compose(segment -> loads.readTail(key, segment)
+                        .recover(cause -> rewrite(hosted, segment, cause).compose(done -> loads.readTail(key, segment)))
+                        .onSuccess(tail -> hosted.seenInStore(segment.endOffset())))
+                .compose(seen -> check(hosted));
+    }
+
+    /** Fails with {@code cause} where the file here does not make the same object. */
+    private Future<Void> rewrite(HostedPartition hosted, StoredSegment segment, Throwable cause) {
+        if (!TieredReads.isLasting(cause) || segment.equals(rewritten.get(hosted))) {
+            return Future.failedFuture(cause);
+        }
+        return tools.files()
+                .run(() -> SegmentCopy.next(
+                        hosted.log(), segment.baseOffset(), segment.endOffset(), StoreSettings.PART_BYTES))
+                .compose(copy -> copy.isEmpty()
+                        ? Future.failedFuture(cause)
+                        : send(hosted, segment, copy.get(), cause)
+                                .onComplete(done -> LeaderCopies.close(tools, copy.get())));
+    }
+
+    private Future<Void> send(HostedPartition hosted, StoredSegment segment, SegmentCopy copy, Throwable cause) {
+        SegmentObject object = SegmentObject.of(copy, segment.term(), segment.random());
+        if (!object.segment().hasTheBytesOf(segment)) {
+            rewritten.put(hosted, segment);
+            return Future.failedFuture(cause);
+        }
+        String name = tools.store().key(TieredReads.keyOf(hosted), segment);
+        return tools.traffic()
+                .copies()
+                .count(segment.sizeBytes(), tools.store().ask(store -> store.upload(name, object.body())))
+                .onSuccess(done -> {
+                    rewritten.put(hosted, segment);
+                    log.warn(
+                            "{}: {} It is written again from the disk. Nobody else should change objects in this bucket",
+                            hosted.topicPartition(),
+                            cause.getMessage());
+                });
+    }
+
+    /** A store that is away is told of elsewhere. */
+    private void note(HostedPartition hosted, @Nullable Throwable cause) {
+        if (cause == null || stopped || (cause instanceof StoreFailure && !StoreFailure.ofObject(cause))) {
+            held.remove(hosted);
+            return;
+        }
+        String sentence = hosted.topicPartition() + " keeps its files from offset "
+                + hosted.log().logStartOffset() + " on, since their copy is not found in the object store. "
+                + cause.getMessage();
+        if (!sentence.equals(held.put(hosted, sentence))) {
+            log.warn("{}", sentence);
+        }
+    }
+
+    /** Which files stay for want of their copies, and what to do; empty where none does. */
+    Optional<String> complaint() {
+        List<String> sentences = held.values().stream().sorted().toList();
+        if (sentences.isEmpty()) {
+            return Optional.empty();
+        }
+        String others = sentences.size() == 1
+                ? ""
+                : " The log names " + Amounts.count(sentences.size() - 1, "partition") + " more.";
+        return Optional.of(
+                sentences.get(0) + others
+                        + " These records can be read, and the disk fills up. Check remote.store.bucket and remote.store.prefix of this"
+                        + " node, or put back what is missing. To give up all that is in the store alone and copy the disks anew, set"
+                        + " remote.storage.enable=false with remote.log.delete.on.disable=true, and turn it on again when the objects are gone.");
+    }
+}

@@ -1,0 +1,47 @@
+package io.millrace.tiering;
+
+import io.millrace.storage.tier.SegmentCopy;
+import io.millrace.store.SegmentTail;
+import io.millrace.store.StoredSegment;
+import io.millrace.store.s3.ObjectBody;
+import io.millrace.store.s3.ObjectBody.Part;
+import io.vertx.core.buffer.Buffer;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+
+/**
+ * What records of a file are as an object of the store. Immutable.
+ *
+ * @param segment as a list names it
+ * @param body to be sent while the copy is open
+ */
+record SegmentObject(StoredSegment segment, ObjectBody body) {
+    /** Once for each copy; term and random number make its name. */
+    static SegmentObject of(SegmentCopy copy, int term, long random) {
+        List<SegmentTail.Chunk> chunks = copy.chunks().stream()
+                .map(chunk -> new SegmentTail.Chunk(
+                        chunk.baseOffset(),
+                        chunk.position(),
+                        chunk.sizeBytes(),
+                        chunk.largestTimestampMs(),
+                        OptionalInt.of(chunk.crc())))
+                .toList();
+        byte[] tail = new SegmentTail(chunks, copy.aborted(), OptionalLong.of(random)).toBytes();
+        List<Part> parts = copy.sums().finish(tail).stream()
+                .map(piece -> new Part(piece.sizeBytes(), piece.crc()))
+                .toList();
+        return new SegmentObject(
+                new StoredSegment(
+                        copy.baseOffset(),
+                        copy.endOffset(),
+                        term,
+                        random,
+                        copy.sizeBytes(),
+                        tail.length,
+                        copy.largestTimestampMs(),
+                        copy.firstEpoch(),
+                        !copy.aborted().isEmpty()),
+                new ObjectBody(copy.path(), copy.position(), copy.sizeBytes(), Buffer.buffer(tail), parts));
+    }
+}

@@ -1,0 +1,53 @@
+package io.millrace.tiering;
+
+import io.millrace.common.Clock;
+import io.millrace.common.TopicId;
+import io.millrace.partition.HostedPartition;
+import io.millrace.partition.PartitionDirectory;
+import java.util.List;
+import java.util.Optional;
+
+/** How far this node is with the copies of a topic. Thread-safe because it reads what others publish. */
+public final class StoreStanding {
+    private final PartitionDirectory directory;
+    private final StoreHealth health;
+    private final Clock clock;
+
+    /**
+     * A partition that is led here. Immutable.
+     *
+     * @param firstOffset wherever it is
+     * @param diskStartOffset first offset on the disk
+     */
+    public record Led(int partition, long firstOffset, long diskStartOffset, long diskBytes, NextCopy next) {}
+
+    /** For how long the store cannot be used, and why. Immutable. */
+    public record Away(long seconds, String sentence) {}
+
+    StoreStanding(PartitionDirectory directory, StoreHealth health, Clock clock) {
+        this.directory = directory;
+        this.health = health;
+        this.clock = clock;
+    }
+
+    public List<Led> of(TopicId topic) {
+        return directory.ofTopic(topic).stream()
+                .filter(hosted -> hosted.snapshot().closed().isEmpty())
+                .map(this::led)
+                .toList();
+    }
+
+    private Led led(HostedPartition hosted) {
+        return new Led(
+                hosted.topicPartition().partition(),
+                hosted.firstOffset(),
+                hosted.log().logStartOffset(),
+                hosted.log().sizeBytes(),
+                NextCopy.of(hosted, clock.nowMs()));
+    }
+
+    /** Empty while the store answers this node. */
+    public Optional<Away> away() {
+        return health.trouble().map(trouble -> new Away(health.awaySeconds(), trouble.sentence()));
+    }
+}
