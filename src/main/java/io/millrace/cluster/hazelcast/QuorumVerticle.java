@@ -153,6 +153,7 @@ final class QuorumVerticle extends VerticleBase implements QuorumNode.Outside {
         }
         context.runOnContext(taken -> {
             inbox.decrementAndGet();
+            watch.turned(); // Behind many messages a tick is late, however well the disk works.
             onMessage(message.headers(), message.body());
         });
     }
