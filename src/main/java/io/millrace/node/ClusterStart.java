@@ -101,7 +101,7 @@ final class ClusterStart {
         if (!lost.isEmpty()) {
             log.warn(
                     "The cluster was restored, and this node starts with new directories: {} had no copy on any other node and begin anew."
-                            + " What the object store has of them can be read, everything else is lost",
+                            + " Old records of tiered ones are read from the object store; everything else is lost, also of compacted ones",
                     Wording.names(lost));
         }
         return registered;

@@ -65,6 +65,10 @@ public final class NodeRestore implements Restoration {
                     "The cluster has the nodes " + nodes
                             + ". Do this for most of them before you start the first; the others can start with empty directories then.");
         }
+        if (!restore.scarce().isEmpty()) {
+            plan.add("Do it for every node that has a partition of " + Wording.names(restore.scarce())
+                    + ": these have so few replicas that one which is left out may come back empty.");
+        }
         return plan;
     }
 

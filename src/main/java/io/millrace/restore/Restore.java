@@ -18,12 +18,19 @@ import java.util.TreeMap;
  * @param copiedAt when it was copied to the store, as the store says it
  * @param logs of all replicas on the node
  * @param ends of all partitions of the cluster as they come back, exclusive
+ * @param scarce compacted topics of which a majority of the nodes may have no replica of some partition
  */
 public record Restore(
-        ClusterState state, int nodeId, String copiedAt, List<ReplicaPlan> logs, Map<TopicPartition, Long> ends) {
+        ClusterState state,
+        int nodeId,
+        String copiedAt,
+        List<ReplicaPlan> logs,
+        Map<TopicPartition, Long> ends,
+        List<String> scarce) {
     public Restore {
         logs = List.copyOf(logs);
         ends = Map.copyOf(ends);
+        scarce = List.copyOf(scarce);
     }
 
     /** Where the records of a replica come from; the better first. */

@@ -29,6 +29,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Decides what a node gets of a cluster whose disks are lost. Every node that asks decides the same about the metadata, since nobody writes to
@@ -87,6 +89,8 @@ final class RestorePlanner {
                 .sorted(Comparator.comparing(BrokerRegistration::nodeId))
                 .forEach(broker -> changes.add(new BrokerRegistered(broker.restored())));
         List<ReplicaPlan> logs = new ArrayList<>();
+        Set<String> scarce = new TreeSet<>();
+        int minority = (found.image().brokers().size() - 1) / 2;
         Map<TopicPartition, Long> ends = new HashMap<>();
         List<TopicRegistration> topics = found.image().topicsByName().values().stream()
                 .sorted(Comparator.comparing(TopicRegistration::name))
@@ -103,6 +107,8 @@ final class RestorePlanner {
                     mark = Optional.of(StoredTier.of(
                             bucket, tier, tierList, found.image().tier(topic.id(), partition.partition())));
                     changes.add(new TierChanged(topic.id(), partition.partition(), mark));
+                } else if (found.image().tiers().containsKey(key)) { // Its objects were deleted since that copy.
+                    changes.add(new TierChanged(topic.id(), partition.partition(), mark));
                 }
                 changes.add(
                         new PartitionChanged(topic.id(), anew(partition, lastEpoch(partition, tierList, backupList))));
@@ -115,12 +121,15 @@ final class RestorePlanner {
                                         pieces.isEmpty()
                                                 ? 0L
                                                 : pieces.get(pieces.size() - 1).endOffset()));
+                if (replica.source() == Source.COPY && partition.replicas().size() <= minority) {
+                    scarce.add(topic.name());
+                }
                 if (partition.replicas().contains(nodeId)) {
                     logs.add(replica);
                 }
             }
         }
-        return new Restore(found.apply(changes), nodeId, copy.modified(), logs, ends);
+        return new Restore(found.apply(changes), nodeId, copy.modified(), logs, ends, List.copyOf(scarce));
     }
 
     /** All replicas begin with the same records, so that each may lead. */
