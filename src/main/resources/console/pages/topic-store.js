@@ -11,6 +11,7 @@ function NextCopy({ stored: { away, waiting_bytes: waiting, next_copy_in_ms: due
     return html`<${Figure} name="The store is away" tone="bad" note="for broker ${longest.broker}; ${bytes(waiting)} wait">for ${duration(longest.seconds * 1000)}<//>`;
   }
   if (waiting) return html`<${Figure} name="Next copy" note="full segments">${bytes(waiting)} wait<//>`;
+  if (dueInMs === 0) return html`<${Figure} name="Next copy" note="which ends a segment">after a write<//>`;
   return dueInMs === null
     ? html`<${Figure} name="Next copy" note="nothing is to be copied">–<//>`
     : html`<${Figure} name="Next copy" note="or when a segment is full">in ${duration(dueInMs)}<//>`;

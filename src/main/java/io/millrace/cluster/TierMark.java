@@ -11,7 +11,7 @@ package io.millrace.cluster;
  * @param random makes the name one that nobody used before
  * @param startOffset first offset that was not deleted; it may be behind {@code endOffset} after a deletion on demand
  * @param endOffset exclusive
- * @param lastEpoch leader epoch of the record before {@code endOffset}; -1 where none was ever copied
+ * @param lastEpoch leader epoch of the record before {@code endOffset}; -1 where none was ever copied, or the copies were given up
  * @param sizeBytes of all objects of the list
  */
 public record TierMark(
@@ -26,6 +26,11 @@ public record TierMark(
     /** Whether nothing of the partition is in the store any more. */
     public boolean isEmpty() {
         return startOffset >= endOffset;
+    }
+
+    /** Whether the store was turned off for the partition, so that files before {@code endOffset} have no copies any more. */
+    public boolean isGivenUp() {
+        return isEmpty() && lastEpoch < 0;
     }
 
     /** Whether an offset can be read from the store. */

@@ -91,7 +91,9 @@ final class LogCleanup {
         boolean nothingOlder = tier.isEmpty() || tier.get().isEmpty();
         return partitionLog.config().tier().copyDisabled() && nothingOlder
                 ? Long.MAX_VALUE
-                : tier.map(TierMark::endOffset).orElse(0L);
+                : tier.filter(stored -> !stored.isGivenUp())
+                        .map(TierMark::endOffset)
+                        .orElse(0L);
     }
 
     /** Makes the log's file as short as it can be, when it is not busy any more. */

@@ -13,11 +13,15 @@ import io.millrace.store.StoredSegment;
 import io.millrace.store.UnreadableObjectException;
 import io.millrace.store.s3.StoreFailure;
 import io.millrace.tiering.ReadCache.Place;
+import io.vertx.core.Context;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -34,9 +38,13 @@ final class ChunkLoads {
     /** Chunks on their way, of 4 MB each: what they may take of the memory. */
     private static final int MOST_UNDER_WAY = 8;
 
+    /** Chunks that wait for their turn; readers of more wait as long as they like, and ask again. */
+    private static final int MOST_WAITING = 10_000;
+
     /** Ends of objects that are kept, of some KB each. */
     private static final int MOST_TAILS = 2_000;
 
+    private final Context control;
     private final StoreAccess store;
     private final StoreTraffic traffic;
     private final ReadCache cache;
@@ -50,6 +58,8 @@ final class ChunkLoads {
 
     private final ChunkRoom room = new ChunkRoom(MOST_UNDER_WAY);
 
+    private final Deque<Promise<Void>> waiting = new ArrayDeque<>();
+
     private int chunksUnderWay;
     private Future<?> lastWritten = Future.succeededFuture();
     private long nextFile;
@@ -59,7 +69,7 @@ final class ChunkLoads {
     /** A chunk, and the end of the object that it is from. Immutable. */
     record Loaded(StoredChunk chunk, SegmentTail tail) {}
 
-    /** Too much is on its way already; whoever wants this comes again. */
+    /** Too much waits already; whoever wants this comes again. */
     static final class BusyException extends RuntimeException {
         BusyException() {
             super("too much is read from the object store already", null, false, false);
@@ -67,7 +77,14 @@ final class ChunkLoads {
     }
 
     /** Loads into an empty directory, which belongs to this alone. */
-    ChunkLoads(StoreAccess store, StoreTraffic traffic, ReadCache cache, BlockingPool files, Path directory) {
+    ChunkLoads(
+            StoreAccess store,
+            StoreTraffic traffic,
+            ReadCache cache,
+            BlockingPool files,
+            Path directory,
+            Context control) {
+        this.control = control;
         this.store = store;
         this.traffic = traffic;
         this.cache = cache;
@@ -203,28 +220,51 @@ final class ChunkLoads {
     }
 
     private Future<StoredChunk> chunk(Place place, SegmentTail.Chunk wanted) {
-        int sizeBytes = wanted.sizeBytes();
         Optional<StoredChunk> here = cache.find(place);
         if (here.isPresent()) {
             return Future.succeededFuture(here.get());
         }
-        if (!underWay.containsKey(place) && chunksUnderWay >= MOST_UNDER_WAY) {
+        if (!underWay.containsKey(place) && waiting.size() >= MOST_WAITING) {
             return Future.failedFuture(new BusyException());
         }
-        return once(place, () -> {
+        return once(place, () -> turn().compose(now -> download(place, wanted)).onComplete(done -> passTurnOn()));
+    }
+
+    /** Whether a chunk that is wanted now has to wait for others. */
+    boolean isBusy() {
+        return chunksUnderWay >= MOST_UNDER_WAY;
+    }
+
+    private Future<Void> turn() {
+        if (!isBusy()) {
             chunksUnderWay++;
-            Path file = directory.resolve(nextFile++ + ".chunk");
-            byte[] bytes = room.take(sizeBytes);
-            return traffic.fetches()
-                    .count(
-                            sizeBytes,
-                            store.ask(open -> open.read(place.object(), place.position(), sizeBytes, bytes))
-                                    .compose(read -> next(() -> keep(place, wanted, bytes, file))))
-                    .onComplete(done -> {
-                        chunksUnderWay--;
-                        room.giveBack(bytes);
-                    });
-        });
+            return Future.succeededFuture();
+        }
+        Promise<Void> turn = Promise.promise();
+        waiting.add(turn);
+        return turn.future();
+    }
+
+    /** In a task of its own: thousands that fail at once, as in a node that stops, would else call each other. */
+    private void passTurnOn() {
+        Promise<Void> next = waiting.poll();
+        if (next == null) {
+            chunksUnderWay--;
+        } else {
+            control.runOnContext(later -> next.complete());
+        }
+    }
+
+    private Future<StoredChunk> download(Place place, SegmentTail.Chunk wanted) {
+        int sizeBytes = wanted.sizeBytes();
+        Path file = directory.resolve(nextFile++ + ".chunk");
+        byte[] bytes = room.take(sizeBytes);
+        return traffic.fetches()
+                .count(
+                        sizeBytes,
+                        store.ask(open -> open.read(place.object(), place.position(), sizeBytes, bytes))
+                                .compose(read -> next(() -> keep(place, wanted, bytes, file))))
+                .onComplete(done -> room.giveBack(bytes));
     }
 
     private StoredChunk keep(Place place, SegmentTail.Chunk wanted, byte[] bytes, Path file) throws IOException {

@@ -121,7 +121,8 @@ final class LeaderCopies {
             long next = book.mark()
                     .map(TierMark::endOffset)
                     .orElseGet(() -> hosted.log().logStartOffset());
-            boolean copies = config.tier().enabled() && !config.tier().copyDisabled();
+            boolean ends = config.tier().isTurnedOff() || hasFilesBeforeWhatWasGivenUp(book);
+            boolean copies = !ends && !config.tier().copyDisabled();
             List<Copied> begun = copies ? waiting(book, next) : new ArrayList<>();
             long from = begun.isEmpty()
                     ? next
@@ -129,10 +130,17 @@ final class LeaderCopies {
             return due(config, below(snapshot))
                     .compose(below -> copyFrom(book, from, below, copies ? MOST_AT_ONCE : 0, begun))
                     .compose(copied -> conclude(book, config, copied).map(copied.size() == MOST_AT_ONCE))
-                    .compose(more -> delete(book, config.tier().isTurnedOff())
-                            .compose(deleted -> config.tier().isTurnedOff() ? end(book) : hunt(book))
+                    .compose(more -> delete(book, ends)
+                            .compose(deleted -> ends ? end(book) : hunt(book))
                             .map(more));
         });
+    }
+
+    /** Turned on again before the last objects were gone: that comes to its end first, so that copies begin where the files do. */
+    private boolean hasFilesBeforeWhatWasGivenUp(TierLedger book) {
+        return book.mark()
+                .filter(mark -> mark.isGivenUp() && hosted.log().logStartOffset() < mark.endOffset())
+                .isPresent();
     }
 
     /** What is in the store from the next offset on and only waits for a list that counts; nothing else is kept. */
@@ -290,7 +298,10 @@ final class LeaderCopies {
             return Future.succeededFuture();
         }
         int lastEpoch = copied.isEmpty()
-                ? book.mark().map(TierMark::lastEpoch).orElse(-1)
+                ? book.mark()
+                        .filter(kept -> config.tier().enabled())
+                        .map(TierMark::lastEpoch)
+                        .orElse(-1)
                 : copied.get(copied.size() - 1).lastEpoch();
         return write(
                 book,

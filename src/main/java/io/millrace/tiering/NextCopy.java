@@ -11,7 +11,7 @@ import java.util.OptionalLong;
  *
  * @param waitingSegments that are full and not copied
  * @param waitingBytes of those
- * @param dueInMs until the next segment is full by its age, which it may be before by its size; 0 while full ones wait, empty where nothing does
+ * @param dueInMs until the next segment is full by its age, and ends with the next write, as it may before by its size; 0 while full ones wait, empty where nothing does
  */
 public record NextCopy(int waitingSegments, long waitingBytes, OptionalLong dueInMs) {
     private static final NextCopy NONE = new NextCopy(0, 0, OptionalLong.empty());

@@ -45,7 +45,7 @@ public final class StoreHealth {
             trouble = new Trouble(before == null ? clock.monotonicMs() : before.sinceMs(), failure.sentence());
             if (before == null || !before.sentence().equals(failure.sentence())) {
                 log.warn(
-                        "{} Records stay on the disks until they can be copied, and those in the store cannot be read.",
+                        "{} Records stay on the disks until they can be copied, and readers of those in the store may have to wait.",
                         failure.sentence());
             }
         }

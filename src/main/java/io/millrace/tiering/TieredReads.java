@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -36,9 +37,6 @@ public final class TieredReads {
 
     /** Pause before what failed is tried again; readers wait meanwhile, as long as they like, or hear what is wrong for good. */
     private static final long FAILED_MS = 1_000;
-
-    /** Pause before more is asked for when too much is on its way. */
-    private static final long BUSY_MS = 20;
 
     private static final long EPOCH_MS = 500;
 
@@ -58,6 +56,11 @@ public final class TieredReads {
     private final Map<TierKey, Ahead> ahead = new ConcurrentHashMap<>();
 
     private final Map<TierKey, Failure> failures = new ConcurrentHashMap<>();
+
+    /** What readers wait for: a fetch of many partitions looks at all of them again whenever something has come for one. */
+    private final Set<Wanted> wanted = ConcurrentHashMap.newKeySet();
+
+    private record Wanted(TierKey key, long offset) {}
 
     private record Ahead(long nextOffset, int chunks) {}
 
@@ -115,7 +118,7 @@ public final class TieredReads {
             }
             Failure failure = failures.get(key);
             if (failure == null || !failure.concerns(offset)) {
-                want(hosted, mark, offset, 1);
+                want(hosted, mark, offset);
                 return new OnTheWay();
             }
             return failure.sentence().isEmpty() ? new OnTheWay() : new Unreadable(failure.sentence());
@@ -123,7 +126,7 @@ public final class TieredReads {
         StoredChunk chunk = loaded.get().chunk();
         Optional<RecordSlice> slice = chunk.read(offset, maxBytes, minOneBatch);
         if (slice.isEmpty()) {
-            want(hosted, mark, offset, 1); // It had to make room in this moment.
+            want(hosted, mark, offset); // It had to make room in this moment.
             return new OnTheWay();
         }
         readAhead(hosted, mark, key, offset, chunk.endOffset());
@@ -144,31 +147,41 @@ public final class TieredReads {
                 : 1;
         ahead.put(key, new Ahead(chunkEnd, chunks));
         if (mark.has(chunkEnd)) {
-            want(hosted, mark, chunkEnd, chunks);
+            control.runOnContext(ignored -> loadAhead(hosted, mark, chunkEnd, chunks));
         }
     }
 
-    private void want(HostedPartition hosted, TierMark mark, long offset, int chunks) {
-        control.runOnContext(ignored -> load(hosted, mark, offset, chunks));
+    private void want(HostedPartition hosted, TierMark mark, long offset) {
+        Wanted what = new Wanted(keyOf(hosted), offset);
+        if (wanted.add(what)) {
+            control.runOnContext(ignored -> load(hosted, mark, offset));
+        }
     }
 
-    private void load(HostedPartition hosted, TierMark mark, long offset, int chunks) {
+    private void load(HostedPartition hosted, TierMark mark, long offset) {
         TierKey key = keyOf(hosted);
         loads.load(key, mark, offset).onComplete(done -> {
+            wanted.remove(new Wanted(key, offset));
             if (done.succeeded()) {
                 failures.remove(key);
                 watch.well(hosted, offset);
                 hosted.arrived();
-            } else if (done.cause() instanceof ChunkLoads.BusyException) {
-                vertx.setTimer(BUSY_MS, now -> hosted.arrived());
-            } else {
+            } else if (!(done.cause() instanceof ChunkLoads.BusyException)) {
                 fail(hosted, key, offset, done.cause());
             }
         });
-        if (chunks > 1) { // Beside this one: a store that answers late is as quick as others then.
-            loads.behind(key, mark, offset).onSuccess(next -> {
+    }
+
+    /** Side by side, so that a store that answers late is as quick as others; not in front of what somebody waits for. */
+    private void loadAhead(HostedPartition hosted, TierMark mark, long offset, int chunks) {
+        if (loads.isBusy()) {
+            return;
+        }
+        load(hosted, mark, offset);
+        if (chunks > 1) {
+            loads.behind(keyOf(hosted), mark, offset).onSuccess(next -> {
                 if (mark.has(next)) {
-                    load(hosted, mark, next, chunks - 1);
+                    loadAhead(hosted, mark, next, chunks - 1);
                 }
             });
         }

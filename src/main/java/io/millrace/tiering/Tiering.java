@@ -143,8 +143,8 @@ public final class Tiering {
                 () -> names.get().processes(ports.nodeId()),
                 HexFormat.of().toHexDigits(ports.random().nextLong()),
                 ports.clock());
-        ChunkLoads loads =
-                new ChunkLoads(new StoreAccess(downloads, names, health, trial), traffic, cache, files, directory);
+        ChunkLoads loads = new ChunkLoads(
+                new StoreAccess(downloads, names, health, trial), traffic, cache, files, directory, control);
         this.reads = new TieredReads(loads, new Holes(ports.clock()), ports.vertx(), control, files);
         LeaderCopies.Tools tools = new LeaderCopies.Tools(
                 ports.nodeId(),

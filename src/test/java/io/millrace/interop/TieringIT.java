@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
@@ -283,6 +284,40 @@ class TieringIT {
     }
 
     @Test
+    void readsManyPartitionsAtOnceFromAStoreThatIsLate() throws Exception {
+        int count = 60;
+        Map<String, String> configs = Map.of(
+                "remote.storage.enable", "true", "segment.ms", "100", "local.retention.ms", "1", "retention.ms", "-1");
+        admin.createTopics(List.of(new NewTopic("wide", count, (short) 1).configs(configs)))
+                .all()
+                .get();
+        List<TopicPartition> partitions = IntStream.range(0, count)
+                .mapToObj(number -> new TopicPartition("wide", number))
+                .toList();
+        try (KafkaProducer<String, String> producer = Clients.producer(node.bootstrap(), Map.of())) {
+            for (int number = 0; number < count; number++) {
+                var unused = producer.send(new ProducerRecord<>("wide", number, "", "old"));
+            }
+        }
+        partitions.forEach(partition -> awaitLocalStart(partition, 0));
+        store.latencyMs(200);
+        List<String> read = new ArrayList<>();
+
+        try (KafkaConsumer<String, String> consumer = Clients.consumer(node.bootstrap(), Map.of())) {
+            consumer.assign(partitions);
+            partitions.forEach(partition -> consumer.seek(partition, 0));
+            Await.until("all have come", () -> {
+                consumer.poll(POLL).forEach(record -> read.add(record.value()));
+                return read.size() == count;
+            });
+        } finally {
+            store.latencyMs(0);
+        }
+
+        assertThat(read).hasSize(count).containsOnly("old");
+    }
+
+    @Test
     void showsWhatIsWhereAndWhatItCosts() throws Exception {
         TopicPartition partition = topic("shown", Map.of());
         write(partition);
@@ -347,7 +382,7 @@ class TieringIT {
         write(partition);
         awaitOffsets(partition, 0, 312, 415, 416, 100);
         String id = idOf("anew");
-        node.kill();
+        node.terminate(Await.PATIENCE);
         for (String key : server.keys()) {
             if (key.contains(id)) {
                 Files.delete(server.object(key));
@@ -355,12 +390,18 @@ class TieringIT {
         }
         node.start();
 
-        alter("anew", Map.of("remote.storage.enable", "false", "remote.log.delete.on.disable", "true"));
-        Await.until(
-                "it is on the disk alone",
-                () -> offset(partition, OffsetSpec.earliest()).offset() == 312);
-        alter("anew", Map.of("remote.storage.enable", "true"));
-        write(partition);
+        store.faults(
+                (method, path) -> method.equals("DELETE") && path.contains(id) ? StoreFault.BUSY : StoreFault.NONE);
+        try {
+            alter("anew", Map.of("remote.storage.enable", "false", "remote.log.delete.on.disable", "true"));
+            Await.until(
+                    "it is on the disk alone",
+                    () -> offset(partition, OffsetSpec.earliest()).offset() == 312);
+            alter("anew", Map.of("remote.storage.enable", "true")); // Before the last objects are gone.
+            write(partition);
+        } finally {
+            store.faults((method, path) -> StoreFault.NONE);
+        }
 
         awaitLocalStart(partition, RECORDS);
         assertThat(read(partition, "read_uncommitted", 2 * RECORDS - 312).get(0).offset())
@@ -372,7 +413,7 @@ class TieringIT {
         TopicPartition partition = topic("forgotten", Map.of());
         write(partition);
         awaitLocalStart(partition);
-        node.kill();
+        node.terminate(Await.PATIENCE);
         node.set("remote.log.storage.system.enable", "false");
         try {
             node.start();
@@ -382,7 +423,7 @@ class TieringIT {
                     () -> new HttpProbe(node.http()).get("/admin/alerts").body().contains("has no object store"));
             assertThat(node.story()).contains("has no object store");
         } finally {
-            node.kill();
+            node.terminate(Await.PATIENCE);
             node.set("remote.log.storage.system.enable", "true");
             node.start();
         }

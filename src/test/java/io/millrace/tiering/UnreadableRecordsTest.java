@@ -3,6 +3,7 @@ package io.millrace.tiering;
 import static io.millrace.testkit.HostedNode.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.millrace.cluster.TierMark;
 import io.millrace.common.Outcome;
 import io.millrace.common.Refusal;
 import io.millrace.config.BrokerConfig;
@@ -203,6 +204,22 @@ class UnreadableRecordsTest {
         memory.put(keys.get(2), sound);
         awaitWell();
         isRead(0);
+    }
+
+    @Test
+    void wakesReadersOnceHoweverOftenTheyHaveAsked() {
+        TierMark mark = hosted().tier().orElseThrow();
+        faulty.latencyMs(300);
+        int before = hosted().arrivals();
+
+        for (int asked = 0; asked < 1_000 && hosted().arrivals() == before; asked++) {
+            if (tiering.reads().read(hosted(), mark, 0, 1 << 20, true) instanceof TieredReads.Records records) {
+                records.slice().close();
+            }
+        }
+        isRead(0);
+
+        assertThat(hosted().arrivals() - before).isLessThan(10);
     }
 
     @Test

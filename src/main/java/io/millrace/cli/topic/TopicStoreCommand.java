@@ -82,9 +82,10 @@ final class TopicStoreCommand implements Callable<Integer> {
         if (dueInMs == null) {
             return "-";
         }
-        return partition.getLong("waiting_bytes") > 0
-                ? bytes(partition, "waiting_bytes") + " wait"
-                : "within " + Amounts.duration(dueInMs);
+        if (partition.getLong("waiting_bytes") > 0) {
+            return bytes(partition, "waiting_bytes") + " wait";
+        }
+        return dueInMs == 0 ? "after the next write" : "in " + Amounts.duration(dueInMs) + ", or when full";
     }
 
     private static String bytes(JsonObject of, String field) {
