@@ -34,7 +34,8 @@ public final class CompilerAges {
     private CompilerAges(Path home, String name, String option) throws IOException {
         this.name = name;
         NodePlace place = new NodePlace("127.0.0.1", List.of(), Map.of("_JAVA_OPTIONS", option));
-        this.node = new FatJarNode(home.resolve(name), place, Map.of("log.retention.check.interval.ms", "1000"));
+        this.node = new FatJarNode(
+                Files.createDirectories(home.resolve(name)), place, Map.of("log.retention.check.interval.ms", "1000"));
     }
 
     public static void main(String[] args) throws Exception {
