@@ -28,7 +28,7 @@ final class Bystanders implements AutoCloseable {
     private static final String MOVED = "moved";
     private static final String LIMITED = "limited";
     private static final int MEMBER_POLLS = 10;
-    private static final Duration PAUSE = Duration.ofMillis(500);
+    private static final Duration PAUSE = Pace.of(Duration.ofMillis(500)).plus(Pace.added(Duration.ofMillis(500)));
     private static final Duration POLL = Duration.ofMillis(200);
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 

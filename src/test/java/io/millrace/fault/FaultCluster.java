@@ -207,6 +207,11 @@ final class FaultCluster implements AutoCloseable {
         nodes.start(nodeIds.stream().mapToInt(Integer::intValue).toArray());
     }
 
+    /** Starts whatever node is not running. */
+    void startMissing() throws IOException, InterruptedException {
+        start(nodeIds().stream().filter(id -> !node(id).isRunning()).toList());
+    }
+
     /** The node that leads a partition of the watched topic. */
     int leaderOf(int partition) throws Exception {
         return Await.until(

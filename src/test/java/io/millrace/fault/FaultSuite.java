@@ -39,6 +39,7 @@ public final class FaultSuite {
     private static final Duration LONG_PAUSE = Duration.ofSeconds(60);
     private static final Duration WORTH_WATCHING = Duration.ofMinutes(15);
     private static final int CALM_PART = 3;
+    private static final Duration CALM_MAX = Duration.ofMinutes(12);
     private static final Duration TURMOIL = Duration.ofSeconds(45);
     private static final Duration LONG_CUT = Duration.ofSeconds(30);
     private static final int ZONE_MS = 10;
@@ -156,22 +157,38 @@ public final class FaultSuite {
             Random random,
             BooleanSupplier enough)
             throws Exception {
-        Duration calm = isLong(duration) ? duration.dividedBy(CALM_PART) : Duration.ZERO;
+        Duration calm =
+                isLong(duration) ? Collections.min(List.of(duration.dividedBy(CALM_PART), CALM_MAX)) : Duration.ZERO;
         load.records().limitTo(RECORD_BYTES_MAX, duration);
         long endMs = WatchedLoad.nowMs() + duration.minus(calm).toMillis();
         FaultRun run = new FaultRun(cluster, load.records(), random);
         List<String> shuffled = new ArrayList<>(names);
         Collections.shuffle(shuffled, random); // Runs that end early do not all leave out the same.
         Deque<String> first = new ArrayDeque<>(shuffled);
+        List<String> complaints = new ArrayList<>();
         while (!enough.getAsBoolean() && (!first.isEmpty() || WatchedLoad.nowMs() < endMs)) {
             String name = first.isEmpty() ? names.get(random.nextInt(names.size())) : first.removeFirst();
-            run.strike(fault(name, load.transactions()));
-            load.expectNothingForgotten(name);
+            Fault fault = fault(name, load.transactions());
+            try {
+                run.strike(fault);
+                load.expectNothingForgotten(name);
+            } catch (Exception | AssertionError failed) {
+                // It fails the run. What hours before it and after it did to the records is still worth a verdict.
+                failed.printStackTrace(System.out);
+                Path story = cluster.keepStory("nodes-" + complaints.size() + ".out");
+                complaints.add("%s did not end well (see %s): %s".formatted(name, story, firstLine(failed)));
+                cluster.startMissing();
+                load.records().awaitFlow(1);
+            }
         }
-        List<String> growing = new Vitals(cluster).watch(calm, enough);
+        complaints.addAll(new Vitals(cluster).watch(calm, enough));
         FaultReport report = run.finish(load.stopAndJudge());
-        growing.forEach(report::complain);
+        complaints.forEach(report::complain);
         return report;
+    }
+
+    private static String firstLine(Throwable failed) {
+        return failed.toString().lines().findFirst().orElse("");
     }
 
     /** Worth to watch for growth, and to have an application beside it. */

@@ -31,7 +31,8 @@ final class MixedLoad implements AutoCloseable {
         this.cluster = cluster;
         this.records = new WatchedLoad(cluster.bootstrap(), FaultCluster.TOPIC, cluster.partitions(), history);
         this.transactions = new WatchedTransactions(cluster, new Random(random.nextLong()));
-        this.registers = new WatchedRegisters(cluster.bootstrap(), cluster.https(), WatchedLoad::nowMs, REGISTER_PAUSE);
+        this.registers =
+                new WatchedRegisters(cluster.bootstrap(), cluster.https(), WatchedLoad::nowMs, Pace.of(REGISTER_PAUSE));
         this.shares = new WatchedShares(cluster);
         this.bystanders = new Bystanders(cluster);
         this.streams = streams == null ? null : new WatchedStreams(cluster, streams);

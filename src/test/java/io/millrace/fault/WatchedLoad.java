@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class WatchedLoad implements AutoCloseable {
     private static final int OUTSTANDING_MAX = 200;
-    private static final long ROUND_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+    private static final long ROUND_NANOS = Pace.of(Duration.ofMillis(5)).toNanos();
     private static final int END_INTERVAL_MS = 250;
     private static final Duration FLOW_PATIENCE = Duration.ofMinutes(3);
     private static final Duration STOP_PATIENCE = Duration.ofMinutes(2);
@@ -116,7 +116,7 @@ final class WatchedLoad implements AutoCloseable {
 
     /** Writes no more than so many bytes in that time: all records are kept, to be compared at the end. */
     void limitTo(long bytes, Duration time) {
-        long rounds = bytes / FILLER.length() / partitions.size();
+        long rounds = bytes / FILLER.length() / partitions.size() / Pace.burst();
         roundNanos = Math.max(ROUND_NANOS, time.toNanos() / rounds);
     }
 
@@ -124,14 +124,18 @@ final class WatchedLoad implements AutoCloseable {
         try {
             while (!stopping) {
                 for (int partition = 0; partition < partitions.size(); partition++) {
-                    if (room.get(partition).tryAcquire()) {
-                        send(partition);
-                    }
+                    sendBurst(partition);
                 }
                 LockSupport.parkNanos(roundNanos);
             }
         } catch (RuntimeException e) {
             failures.add("the producer died: " + e);
+        }
+    }
+
+    private void sendBurst(int partition) {
+        for (int sent = 0; sent < Pace.burst() && room.get(partition).tryAcquire(); sent++) {
+            send(partition);
         }
     }
 
@@ -177,7 +181,7 @@ final class WatchedLoad implements AutoCloseable {
                 tellOthers(history -> history.polled(seen));
                 if (nowMs() >= endsAtMs) {
                     noteEnds();
-                    endsAtMs = nowMs() + END_INTERVAL_MS;
+                    endsAtMs = nowMs() + END_INTERVAL_MS * (long) Pace.burst();
                 }
             }
         } catch (RuntimeException e) {

@@ -26,7 +26,7 @@ final class WatchedShares implements AutoCloseable {
     private static final String GROUP = "workers";
     private static final int WORKERS = 2;
     private static final int PARTITIONS = 2;
-    private static final Duration PAUSE = Duration.ofMillis(100);
+    private static final Duration PAUSE = Pace.of(Duration.ofMillis(100));
     private static final Duration PATIENCE = Duration.ofMinutes(3);
 
     private final String bootstrap;

@@ -29,8 +29,9 @@ import org.apache.kafka.clients.producer.RecordMetadata;
 final class WatchedStreams implements AutoCloseable {
     private static final int INSTANCES = 2;
     private static final Orders.Topics TOPICS = new Orders.Topics("orders", "payments", "results");
-    private static final Duration PAUSE = Duration.ofMillis(500);
-    private static final Duration LIFE = Duration.ofSeconds(75);
+    private static final Duration PAUSE = Pace.of(Duration.ofMillis(500));
+    private static final Duration LIFE = Pace.of(Duration.ofSeconds(75));
+    private static final Duration COMMIT_INTERVAL = Pace.of(Duration.ofMillis(100));
     private static final Duration PATIENCE = Duration.ofMinutes(10);
 
     private final FaultCluster cluster;
@@ -70,6 +71,7 @@ final class WatchedStreams implements AutoCloseable {
                     home,
                     number,
                     "group.protocol=streams",
+                    "commit.interval.ms=" + COMMIT_INTERVAL.toMillis(),
                     "replication.factor=" + cluster.replicas(),
                     "topic.min.insync.replicas=" + cluster.majority());
         } catch (IOException e) {

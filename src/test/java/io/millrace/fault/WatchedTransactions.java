@@ -54,13 +54,15 @@ final class WatchedTransactions implements AutoCloseable {
             + Slack.of(Duration.ofSeconds(10)).toMillis();
 
     private static final int ABORTS_OF_TEN = 2;
-    private static final long INPUT_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+    private static final long INPUT_INTERVAL_NANOS =
+            Pace.of(Duration.ofMillis(5)).toNanos();
     private static final int SAMPLE_INTERVAL_MS = 250;
 
     /** Each transaction is forced several times on every node: without a pause, more nodes than these leave no processor for a start. */
     private static final int NODES_WITHOUT_PAUSE = 3;
 
     private static final Duration PAUSE_FOR_A_NODE = Duration.ofMillis(200);
+    private static final Duration PAUSE_FOR_SLOWNESS = Duration.ofMillis(50);
     private static final Duration PATIENCE = Duration.ofMinutes(3);
 
     /** A single request is given up soon, what it was for is not. */
@@ -168,7 +170,7 @@ final class WatchedTransactions implements AutoCloseable {
                 Armed now = armed.getAndSet(null);
                 if (now == null) {
                     pipeline.process(Step.OFFSETS_SENT, this::nothingOrAnAbort);
-                    Await.passing(PAUSE_FOR_A_NODE.multipliedBy(Math.max(0, cluster.size() - NODES_WITHOUT_PAUSE)));
+                    Await.passing(pause());
                     continue;
                 }
                 pipeline.process(now.step, now);
@@ -179,6 +181,12 @@ final class WatchedTransactions implements AutoCloseable {
             pipeline.committed()
                     .forEach((partition, position) -> history.consumed().put(partition.partition(), position.offset()));
         }
+    }
+
+    private Duration pause() {
+        return PAUSE_FOR_A_NODE
+                .multipliedBy(Math.max(0, cluster.size() - NODES_WITHOUT_PAUSE))
+                .plus(Pace.added(PAUSE_FOR_SLOWNESS));
     }
 
     private void nothingOrAnAbort() {

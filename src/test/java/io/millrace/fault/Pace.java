@@ -1,0 +1,28 @@
+package io.millrace.fault;
+
+import java.time.Duration;
+
+/**
+ * How much slower than usual the clients of the fault suite work, so that more nodes, or several suites, fit on one machine:
+ * {@code bin/fault-test --slower}. The faults are the same.
+ */
+final class Pace {
+    private static final int SLOWER = Integer.getInteger("millrace.fault.slower", 1);
+
+    private Pace() {}
+
+    /** What a usual pause comes to. */
+    static Duration of(Duration pause) {
+        return pause.multipliedBy(SLOWER);
+    }
+
+    /** How many records are sent at once instead of one: a request costs far more than a record in it. */
+    static int burst() {
+        return (int) Math.sqrt(SLOWER);
+    }
+
+    /** The pause of a client that usually makes none: so long for each step of slowness. */
+    static Duration added(Duration step) {
+        return step.multipliedBy(SLOWER - 1L);
+    }
+}
