@@ -44,7 +44,7 @@ final class Backups {
     private final Context control;
     private final PartitionDirectory directory;
     private final ClusterView cluster;
-    private final LeaderCopies.Tools tools;
+    private final TierTools tools;
     private final Map<HostedPartition, LeaderBackup> leaders = new HashMap<>();
     private final Promise<Void> ended = Promise.promise();
     private long copiedVersion = -1;
@@ -58,7 +58,7 @@ final class Backups {
     /** What went wrong last with all, so that it is said once. */
     private String said = "";
 
-    Backups(Vertx vertx, Context control, PartitionDirectory directory, ClusterView cluster, LeaderCopies.Tools tools) {
+    Backups(Vertx vertx, Context control, PartitionDirectory directory, ClusterView cluster, TierTools tools) {
         this.vertx = vertx;
         this.control = control;
         this.directory = directory;

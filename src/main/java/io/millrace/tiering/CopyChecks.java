@@ -37,7 +37,7 @@ final class CopyChecks {
 
     private final PartitionDirectory directory;
     private final ChunkLoads loads;
-    private final LeaderCopies.Tools tools;
+    private final TierTools tools;
     private final Deque<HostedPartition> due = new ArrayDeque<>();
     private final Set<HostedPartition> underWay = new HashSet<>();
 
@@ -47,7 +47,7 @@ final class CopyChecks {
     private final Map<HostedPartition, String> held = new ConcurrentHashMap<>();
     private boolean stopped;
 
-    CopyChecks(PartitionDirectory directory, ChunkLoads loads, LeaderCopies.Tools tools) {
+    CopyChecks(PartitionDirectory directory, ChunkLoads loads, TierTools tools) {
         this.directory = directory;
         this.loads = loads;
         this.tools = tools;
@@ -119,8 +119,7 @@ final class CopyChecks {
                         hosted.log(), segment.baseOffset(), segment.endOffset(), StoreSettings.PART_BYTES))
                 .compose(copy -> copy.isEmpty()
                         ? Future.failedFuture(cause)
-                        : send(hosted, segment, copy.get(), cause)
-                                .onComplete(done -> LeaderCopies.close(tools, copy.get())));
+                        : send(hosted, segment, copy.get(), cause).onComplete(done -> tools.close(copy.get())));
     }
 
     private Future<Void> send(HostedPartition hosted, StoredSegment segment, SegmentCopy copy, Throwable cause) {

@@ -38,7 +38,7 @@ final class LeaderBackup {
 
     private final HostedPartition hosted;
     private final TierKey key;
-    private final LeaderCopies.Tools tools;
+    private final TierTools tools;
 
     /** Objects of earlier lists, to be deleted. */
     private final Set<String> over = new HashSet<>();
@@ -61,7 +61,7 @@ final class LeaderBackup {
     /** Bytes of batches, and which offsets they have. */
     private record Read(ByteBuffer bytes, long baseOffset, long endOffset) {}
 
-    LeaderBackup(HostedPartition hosted, LeaderCopies.Tools tools) {
+    LeaderBackup(HostedPartition hosted, TierTools tools) {
         this.hosted = hosted;
         this.key = new TierKey(hosted.topicId(), hosted.topicPartition().partition());
         this.tools = tools;

@@ -4,13 +4,10 @@ import io.millrace.cluster.TierKey;
 import io.millrace.cluster.TierMark;
 import io.millrace.cluster.controller.TierDecisions;
 import io.millrace.cluster.controller.TierProposal;
-import io.millrace.cluster.runtime.MetadataCommands;
-import io.millrace.common.Clock;
 import io.millrace.common.Outcome;
 import io.millrace.config.TopicConfig;
 import io.millrace.partition.HostedPartition;
 import io.millrace.partition.TableHold;
-import io.millrace.partition.waiting.BlockingPool;
 import io.millrace.partition.waiting.PartitionSnapshot;
 import io.millrace.storage.RetentionHold.Span;
 import io.millrace.storage.tier.SegmentCopy;
@@ -24,43 +21,30 @@ import io.millrace.store.s3.StoreSettings;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.BooleanSupplier;
-import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a leader does for one partition in the object store: copies full segments, deletes what is over. One round at a time.
+ * What a leader does for one partition in the object store: copies full segments, keeps the list of them, and has what is over deleted.
+ * One round at a time.
  *
  * <p>Owned by the context of {@link TierUpkeep}. Whatever fails is left for the next round.
  */
 final class LeaderCopies {
     private static final Logger log = LoggerFactory.getLogger(LeaderCopies.class);
 
-    /** Of the time between two searches for orphans, the first is after one such part or two: not all partitions at once. */
-    private static final int FIRST_HUNT_PART = 24;
-
     /** Segments for one new list. */
     private static final int MOST_AT_ONCE = 8;
 
     private final HostedPartition hosted;
     private final TierKey key;
-    private final Tools tools;
+    private final TierTools tools;
+    private final LeaderDeletions deletions;
 
     private final TableHold tableHold = new TableHold();
-
-    /** When names were first seen among what is removed; after a delay nobody reads them any more. */
-    private final Map<String, Long> removedMs = new HashMap<>();
-
-    /** Names of objects that the store does not delete, so that each is said once. */
-    private final Set<String> locked = new HashSet<>();
 
     private @Nullable TierLedger ledger;
 
@@ -70,37 +54,13 @@ final class LeaderCopies {
     /** What held the last round up; empty where it went well. */
     private String said = "";
 
-    /** When to look next for what was left behind. */
-    private long huntMs;
-
-    /**
-     * What the work of all partitions needs. Immutable.
-     *
-     * @param shelfMs for how long a deleted topic can come back
-     * @param mayDelete whether nobody else can need what is over here
-     */
-    record Tools(
-            int nodeId,
-            StoreAccess store,
-            TieredReads reads,
-            StoreTraffic traffic,
-            MetadataCommands metadata,
-            BlockingPool files,
-            Clock clock,
-            RandomGenerator random,
-            long deleteDelayMs,
-            long orphanAgeMs,
-            long shelfMs,
-            BooleanSupplier mayDelete) {}
-
     private record Copied(StoredSegment segment, int lastEpoch) {}
 
-    LeaderCopies(HostedPartition hosted, Tools tools) {
+    LeaderCopies(HostedPartition hosted, TierTools tools) {
         this.hosted = hosted;
         this.key = new TierKey(hosted.topicId(), hosted.topicPartition().partition());
         this.tools = tools;
-        long part = tools.orphanAgeMs() / FIRST_HUNT_PART;
-        this.huntMs = tools.clock().monotonicMs() + part + tools.random().nextLong(part);
+        this.deletions = new LeaderDeletions(hosted, tools);
     }
 
     HostedPartition hosted() {
@@ -130,9 +90,7 @@ final class LeaderCopies {
             return due(config, below(snapshot))
                     .compose(below -> copyFrom(book, from, below, copies ? MOST_AT_ONCE : 0, begun))
                     .compose(copied -> conclude(book, config, copied).map(copied.size() == MOST_AT_ONCE))
-                    .compose(more -> delete(book, ends)
-                            .compose(deleted -> ends ? end(book) : hunt(book))
-                            .map(more));
+                    .compose(more -> deletions.round(book, ends).map(more));
         });
     }
 
@@ -241,15 +199,8 @@ final class LeaderCopies {
                     from,
                     next.baseOffset());
         }
-        close(tools, next);
+        tools.close(next);
         return true;
-    }
-
-    static void close(Tools tools, SegmentCopy copy) {
-        tools.files().run(() -> {
-            copy.close();
-            return null;
-        });
     }
 
     private Future<Copied> upload(TierLedger book, SegmentCopy copy) {
@@ -261,7 +212,7 @@ final class LeaderCopies {
                 .count(
                         segment.sizeBytes(),
                         tools.store().ask(store -> store.upload(tools.store().key(key, segment), object.body())))
-                .onComplete(done -> close(tools, copy))
+                .onComplete(done -> tools.close(copy))
                 .map(done -> new Copied(segment, copy.lastEpoch()));
     }
 
@@ -293,7 +244,7 @@ final class LeaderCopies {
                         config)
                 : Math.max(before, book.mark().map(TierMark::endOffset).orElse(end));
         boolean dropped = all.isEmpty() ? start > before : all.get(0).endOffset() <= start;
-        boolean due = book.wantsNewList() && isDue(book.manifest().removed());
+        boolean due = book.wantsNewList() && deletions.isAnyDue(book);
         if (added.isEmpty() && !dropped && !due) {
             return Future.succeededFuture();
         }
@@ -354,90 +305,6 @@ final class LeaderCopies {
                     return Future.failedFuture(
                             ((Outcome.Refused<Boolean>) outcome).refusal().message());
                 });
-    }
-
-    // ---- deleting
-
-    private boolean isDue(List<String> removed) {
-        long nowMs = tools.clock().monotonicMs();
-        removedMs.keySet().retainAll(removed);
-        locked.retainAll(removed);
-        removed.forEach(name -> removedMs.putIfAbsent(name, nowMs));
-        return removed.stream().anyMatch(name -> isDue(name, nowMs));
-    }
-
-    private boolean isDue(String name, long nowMs) {
-        return nowMs - removedMs.getOrDefault(name, nowMs) >= tools.deleteDelayMs();
-    }
-
-    /** @param atOnce for a topic that has nothing in the store any more */
-    private Future<Void> delete(TierLedger book, boolean atOnce) {
-        isDue(book.manifest().removed());
-        long nowMs = tools.clock().monotonicMs();
-        Future<Void> done = Future.succeededFuture();
-        for (String name : book.deletable()) {
-            if ((atOnce || isDue(name, nowMs)) && tools.mayDelete().getAsBoolean()) {
-                done = done.compose(before -> delete(book, name));
-            }
-        }
-        return done;
-    }
-
-    /** An object that the store alone does not give up keeps nothing else from being deleted or copied. */
-    private Future<Void> delete(TierLedger book, String name) {
-        String object = tools.store().folder(key) + name;
-        return tools.traffic()
-                .deletions()
-                .count(0, tools.store().ask(store -> store.delete(object)))
-                .onSuccess(gone -> {
-                    book.deleted(name);
-                    locked.remove(name);
-                })
-                .recover(failed -> {
-                    if (!StoreFailure.ofObject(failed)) {
-                        return Future.failedFuture(failed);
-                    }
-                    if (locked.add(name)) {
-                        log.warn("{}: an object that is over stays: {}", hosted.topicPartition(), failed.getMessage());
-                    }
-                    return Future.succeededFuture();
-                });
-    }
-
-    /**
-     * Forgets that the partition had something in the store, once everything is deleted: what is on the disks is all there is of it then, and
-     * is copied from its beginning should somebody turn this on again.
-     */
-    private Future<Void> end(TierLedger book) {
-        Optional<TierMark> last = book.mark();
-        if (last.isEmpty() || !book.isOver()) {
-            return Future.succeededFuture();
-        }
-        String folder = tools.store().folder(key);
-        return new OrphanHunt(tools.store(), folder, book, 0)
-                .from("", 0)
-                .compose(swept -> tools.metadata()
-                        .submit(state -> TierDecisions.end(state, key, tools.nodeId(), book.leaderEpoch(), last.get())))
-                .compose(outcome -> outcome instanceof Outcome.Done<Boolean> done && done.value()
-                        ? tools.store().ask(store -> store.delete(folder + ObjectNames.manifest(last.get())))
-                        : Future.succeededFuture());
-    }
-
-    /** From time to time, what is left of uploads that never came into a list. */
-    private Future<Void> hunt(TierLedger book) {
-        long nowMs = tools.clock().monotonicMs();
-        if (nowMs < huntMs || hosted.tier().isEmpty() || !tools.mayDelete().getAsBoolean()) {
-            return Future.succeededFuture();
-        }
-        huntMs = nowMs + tools.orphanAgeMs();
-        return new OrphanHunt(tools.store(), tools.store().folder(key), book, tools.orphanAgeMs())
-                .from("", 0)
-                .onSuccess(count -> {
-                    if (count > 0) {
-                        log.info("{}: {} objects that were left behind are deleted", hosted.topicPartition(), count);
-                    }
-                })
-                .mapEmpty();
     }
 
     /** Says once what holds this partition up, unless it is the store, which is said for all. */

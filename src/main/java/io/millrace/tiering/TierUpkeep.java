@@ -39,7 +39,7 @@ final class TierUpkeep {
     private final Context control;
     private final PartitionDirectory directory;
     private final ClusterView cluster;
-    private final LeaderCopies.Tools tools;
+    private final TierTools tools;
     private final CopyChecks checks;
     private final Map<HostedPartition, LeaderCopies> leaders = new HashMap<>();
     private final Deque<LeaderCopies> due = new ArrayDeque<>();
@@ -57,7 +57,7 @@ final class TierUpkeep {
             Context control,
             PartitionDirectory directory,
             ClusterView cluster,
-            LeaderCopies.Tools tools,
+            TierTools tools,
             CopyChecks checks) {
         this.checks = checks;
         this.vertx = vertx;

@@ -146,7 +146,7 @@ public final class Tiering {
         ChunkLoads loads = new ChunkLoads(
                 new StoreAccess(downloads, names, health, trial), traffic, cache, files, directory, control);
         this.reads = new TieredReads(loads, new Holes(ports.clock()), ports.vertx(), control, files);
-        LeaderCopies.Tools tools = new LeaderCopies.Tools(
+        TierTools tools = new TierTools(
                 ports.nodeId(),
                 access,
                 reads,
