@@ -3,7 +3,6 @@ package io.millrace.cluster.quorum;
 import io.millrace.cluster.quorum.Message.Effective;
 import io.millrace.cluster.quorum.Message.Propose;
 import io.millrace.cluster.quorum.Proposal.Undecided;
-import io.millrace.common.Invariants;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
@@ -40,10 +39,18 @@ final class Proposals {
         this.sequence = random.nextLong();
     }
 
-    /** Takes a proposal; the one before it must have been answered. */
+    /** Takes a proposal. One before it that has no answer was given up by its maker, while this node stood still and no time passed here. */
     void take(Proposal proposal) {
-        Invariants.check(attempt == null, "a second proposal while one is not answered");
+        abandon("no answer in time");
         attempt = new Attempt(proposal);
+    }
+
+    /** Answers one that waits, before its time: it may still turn up. */
+    void abandon(String why) {
+        Attempt waiting = attempt;
+        if (waiting != null) {
+            answer(waiting, new Undecided(why));
+        }
     }
 
     /** Answers one that waited for too long: it may still turn up. */

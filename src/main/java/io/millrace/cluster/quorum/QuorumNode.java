@@ -128,10 +128,15 @@ public final class QuorumNode {
         advance();
     }
 
-    /** Takes a proposal; the one before it must have been answered. */
+    /** Takes a proposal, in the place of one that has no answer yet. */
     public void propose(Proposal proposal) throws IOException {
         proposals.take(proposal);
         advance();
+    }
+
+    /** Nothing will be heard any more: what was proposed is not waited for. */
+    public void abandon(String why) {
+        proposals.abandon(why);
     }
 
     /** Time passed: repeats what was perhaps lost, gives up what takes too long. */

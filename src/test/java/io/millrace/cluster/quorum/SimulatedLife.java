@@ -27,6 +27,7 @@ import java.util.Set;
 /** One process of a simulated node, from its start to its crash, with a clock of its own speed. Confined to one test. */
 final class SimulatedLife implements QuorumNode.Outside, HeadPort {
     private static final int PATIENCE_MS = 4_000;
+    private static final int GRACE_MS = 300;
     private static final long SETTLED_MS = 3_000;
 
     final int id;
@@ -43,7 +44,11 @@ final class SimulatedLife implements QuorumNode.Outside, HeadPort {
     private final Set<Integer> older = new HashSet<>();
     private Optional<RegisterWay> register = Optional.empty();
     private Optional<ClusterState> latest = Optional.empty();
-    private boolean proposing;
+
+    /** The token of the proposal whose answer is waited for; empty where none is. */
+    private String awaited = "";
+
+    private long giveUpMs;
 
     interface Turn {
         void run() throws IOException;
@@ -106,8 +111,14 @@ final class SimulatedLife implements QuorumNode.Outside, HeadPort {
     private void tick() {
         if (world.isAlive(this)) {
             act(() -> {
+                if (!awaited.isEmpty() && nowMs() > giveUpMs && world.proposes(id)) {
+                    propose(latest.orElseThrow()); // The node stood still, and who waits for it has gone on.
+                }
                 node.tick(nowMs());
-                if (!proposing && latest.isPresent() && world.proposes(id) && world.time.random.nextInt(3) == 0) {
+                if (awaited.isEmpty()
+                        && latest.isPresent()
+                        && world.proposes(id)
+                        && world.time.random.nextInt(3) == 0) {
                     propose(latest.get());
                 }
             });
@@ -134,9 +145,10 @@ final class SimulatedLife implements QuorumNode.Outside, HeadPort {
         } else if (brokers.size() > 3) {
             world.removalFrom(brokers).ifPresent(gone -> changes.add(new BrokerUnregistered(gone)));
         }
-        proposing = true;
+        awaited = token;
+        giveUpMs = nowMs() + PATIENCE_MS + GRACE_MS;
         node.propose(new Proposal(changes, state.image().version(), nowMs() + PATIENCE_MS, result -> {
-            proposing = false;
+            awaited = awaited.equals(token) ? "" : awaited;
             if (result instanceof Decided decided) {
                 world.history.answer(token, decided.outcome() instanceof Committed);
             }
