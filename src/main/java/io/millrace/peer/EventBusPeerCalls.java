@@ -1,5 +1,6 @@
 package io.millrace.peer;
 
+import io.millrace.common.BusAddress;
 import io.millrace.common.Outcome;
 import io.millrace.common.Refusal.Reason;
 import io.vertx.core.Future;
@@ -41,7 +42,7 @@ public final class EventBusPeerCalls implements PeerCalls {
     }
 
     private static String address(int nodeId, PeerRequest<?, ?> kind) {
-        return "millrace.peer." + nodeId + "." + kind.name();
+        return BusAddress.of("peer", nodeId) + "." + kind.name();
     }
 
     @Override

@@ -42,6 +42,13 @@ final class HazelcastMembership implements Membership, MembershipListener {
         return members;
     }
 
+    /** Of all members, also of one whose number an older one has. */
+    List<UUID> incarnations() {
+        return cluster.getMembers().stream()
+                .flatMap(member -> incarnationOf(member).stream())
+                .toList();
+    }
+
     /** Where the other members are, by node id. */
     public Map<Integer, String> places() {
         Map<Integer, String> places = new LinkedHashMap<>();

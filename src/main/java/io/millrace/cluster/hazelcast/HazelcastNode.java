@@ -77,7 +77,7 @@ public final class HazelcastNode implements AutoCloseable {
                 settings.leastFounders());
         this.tls = settings.tls();
         this.membership = new HazelcastMembership(instance.getCluster());
-        this.clusterManager = new KnownNodes(instance);
+        this.clusterManager = new KnownNodes(instance, membership);
         instance.getLifecycleService().addLifecycleListener(this::onLifecycle);
     }
 

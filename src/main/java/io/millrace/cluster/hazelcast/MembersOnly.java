@@ -1,5 +1,6 @@
 package io.millrace.cluster.hazelcast;
 
+import io.millrace.common.BusAddress;
 import io.vertx.core.spi.cluster.RegistrationInfo;
 import io.vertx.core.spi.cluster.RegistrationListener;
 import io.vertx.core.spi.cluster.RegistrationUpdateEvent;
@@ -7,6 +8,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 
 /**
@@ -52,11 +54,21 @@ final class MembersOnly implements RegistrationListener {
     /** What was read may be wrong now, and nobody will tell: it is read again when it is next needed. */
     @Override
     public void registrationsLost() {
-        for (String address : Set.copyOf(read)) {
-            read.remove(address); // Before it is forgotten there: who reads it from then on notes it again.
-            eventBus.registrationsUpdated(new RegistrationUpdateEvent(address, List.of()));
-        }
+        Set.copyOf(read).forEach(this::forget);
         eventBus.registrationsLost();
+    }
+
+    /** The same for the addresses of some nodes. */
+    void forgetOf(IntPredicate nodes) {
+        Set.copyOf(read).stream()
+                .filter(address -> BusAddress.nodeOf(address).stream().anyMatch(nodes))
+                .forEach(this::forget);
+    }
+
+    /** The same for one address. */
+    void forget(String address) {
+        read.remove(address); // Before it is forgotten there: who reads it from then on notes it again.
+        eventBus.registrationsUpdated(new RegistrationUpdateEvent(address, List.of()));
     }
 
     @Override

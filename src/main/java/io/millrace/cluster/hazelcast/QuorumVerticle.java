@@ -9,6 +9,7 @@ import io.millrace.cluster.quorum.Message;
 import io.millrace.cluster.quorum.Proposal;
 import io.millrace.cluster.quorum.QuorumNode;
 import io.millrace.cluster.register.RegisterDriver;
+import io.millrace.common.BusAddress;
 import io.millrace.common.Clock;
 import io.millrace.common.FileReasons;
 import io.vertx.core.Future;
@@ -24,7 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +40,7 @@ import org.slf4j.LoggerFactory;
  */
 final class QuorumVerticle extends VerticleBase implements QuorumNode.Outside {
     private static final Logger LOG = LoggerFactory.getLogger(QuorumVerticle.class);
-    private static final String ADDRESS = "millrace.metadata.";
+    private static final String PART = "metadata";
     private static final String FROM = "from";
     private static final String TO = "to";
     private static final String CLUSTER = "cluster";
@@ -53,7 +53,6 @@ final class QuorumVerticle extends VerticleBase implements QuorumNode.Outside {
     private static final long LOOK_MS = 1_000;
     private static final long NEVER = Long.MAX_VALUE;
 
-    /** Messages that wait for the journal; what is dropped beyond is said again by its sender. */
     private static final int INBOX_MAX = 1_000;
 
     private final int nodeId;
@@ -67,7 +66,6 @@ final class QuorumVerticle extends VerticleBase implements QuorumNode.Outside {
     private final Optional<RegisterDriver> register;
 
     private final QuorumNode node;
-    private final AtomicInteger inbox = new AtomicInteger();
     private volatile boolean stopped;
     private volatile @Nullable MessageConsumer<Buffer> messages;
     private final Strangers strangers = new Strangers();
@@ -76,6 +74,8 @@ final class QuorumVerticle extends VerticleBase implements QuorumNode.Outside {
     private long toldOfJournalMs;
     private long journalFailsSinceMs = NEVER;
     private final JournalWatch watch = new JournalWatch((int) (JOURNAL_PATIENCE_MS / LOOK_MS));
+    private final JournalInbox inbox =
+            new JournalInbox(INBOX_MAX, watch, work -> context.runOnContext(taken -> work.run()));
     private volatile long watchTimer = -1;
     private volatile boolean wasReady;
     private volatile String obstacle = "it has just started";
@@ -126,7 +126,7 @@ final class QuorumVerticle extends VerticleBase implements QuorumNode.Outside {
     private Future<Void> consume() {
         Promise<Void> consuming = Promise.promise();
         ((VertxInternal) vertx).createEventLoopContext().runOnContext(ignored -> {
-            MessageConsumer<Buffer> begun = vertx.eventBus().consumer(ADDRESS + nodeId, this::arrived);
+            MessageConsumer<Buffer> begun = vertx.eventBus().consumer(BusAddress.of(PART, nodeId), this::arrived);
             messages = begun;
             begun.completion().onComplete(consuming);
             watchTimer = vertx.setPeriodic(LOOK_MS, look -> lookFromOutside());
@@ -146,16 +146,7 @@ final class QuorumVerticle extends VerticleBase implements QuorumNode.Outside {
     }
 
     private void arrived(io.vertx.core.eventbus.Message<Buffer> message) {
-        watch.heard();
-        if (inbox.incrementAndGet() > INBOX_MAX) {
-            inbox.decrementAndGet();
-            return;
-        }
-        context.runOnContext(taken -> {
-            inbox.decrementAndGet();
-            watch.turned(); // Behind many messages a tick is late, however well the disk works.
-            onMessage(message.headers(), message.body());
-        });
+        inbox.add(() -> onMessage(message.headers(), message.body()));
     }
 
     @Override
@@ -206,6 +197,7 @@ final class QuorumVerticle extends VerticleBase implements QuorumNode.Outside {
         if (!hazelcast.isRunning()) {
             obstacle = "this node's Hazelcast member has ended";
             hazelcast.wantRestart(obstacle);
+            node.abandon(obstacle);
             return;
         }
         if (!node.isOfElections()) {
@@ -260,6 +252,9 @@ final class QuorumVerticle extends VerticleBase implements QuorumNode.Outside {
     }
 
     private void onMessage(MultiMap headers, Buffer body) {
+        if (!hazelcast.isRunning()) {
+            return; // What has waited is of no use to a node that starts again.
+        }
         Map<Integer, UUID> members = membership.members();
         Optional<Integer> sender = members.entrySet().stream()
                 .filter(member -> member.getValue().toString().equals(headers.get(FROM)))
@@ -297,7 +292,7 @@ final class QuorumVerticle extends VerticleBase implements QuorumNode.Outside {
                 .addHeader(TO, String.valueOf(members.get(to)))
                 .addHeader(CLUSTER, node.clusterId());
         try {
-            vertx.eventBus().send(ADDRESS + to, Buffer.buffer(QuorumCodec.encode(message)), options);
+            vertx.eventBus().send(BusAddress.of(PART, to), Buffer.buffer(QuorumCodec.encode(message)), options);
         } catch (IOException unencodable) {
             throw new IllegalStateException("no disk is written here", unencodable);
         }

@@ -1,5 +1,6 @@
 package io.millrace.net.replica;
 
+import io.millrace.common.BusAddress;
 import io.millrace.common.ListenException;
 import io.millrace.protocol.FrameAssembler;
 import io.millrace.replication.OutgoingMessage;
@@ -71,7 +72,7 @@ final class ReplicaDoor implements FrameSocket.Listener {
 
     /** Event bus address under which a node says where its followers connect. */
     static String busAddress(int nodeId) {
-        return "millrace.replica." + nodeId;
+        return BusAddress.of("replica", nodeId);
     }
 
     private static NetServerOptions socketOptions(ReplicaSocketOptions options) {

@@ -2,6 +2,7 @@ package io.millrace.cluster.hazelcast;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.millrace.common.BusAddress;
 import io.vertx.core.spi.cluster.RegistrationInfo;
 import io.vertx.core.spi.cluster.RegistrationListener;
 import io.vertx.core.spi.cluster.RegistrationUpdateEvent;
@@ -32,6 +33,19 @@ class MembersOnlyTest {
         assertThat(told).hasSize(1);
         assertThat(told.get(0).registrations()).containsExactly(at("old"));
         assertThat(table.of(List.of(at("dead")))).isEmpty();
+    }
+
+    @Test
+    void theWaysToOtherNodesStayWhenOneIsForgotten() {
+        String question = BusAddress.of("peer", 1) + ".question";
+        List.of(question, BusAddress.of("metadata", 1), BusAddress.of("metadata", 12), "millrace.news")
+                .forEach(table::reads);
+
+        table.forgetOf(node -> node == 1);
+
+        assertThat(told)
+                .extracting(RegistrationUpdateEvent::address)
+                .containsExactlyInAnyOrder("millrace.peer.1.question", "millrace.metadata.1");
     }
 
     @Test
