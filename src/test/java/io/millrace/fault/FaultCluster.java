@@ -38,7 +38,10 @@ final class FaultCluster implements AutoCloseable {
     static final String TOPIC = "watched";
     static final int GROUP_SHARDS = 3;
     static final int TRANSACTION_SHARDS = 3;
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+
+    /** Whoever asks for a slower pace shares the machine, and a node that is far behind copies as slowly. */
+    private static final Duration PATIENCE = Duration.ofMinutes(3).plus(Pace.added(Duration.ofSeconds(15)));
+
     private static final Map<String, String> SETTINGS = Map.of(
             "replica.lag.time.max.ms", "5000",
             "log.segment.delete.delay.ms", "5000",

@@ -30,7 +30,7 @@ final class WatchedStreams implements AutoCloseable {
     private static final int INSTANCES = 2;
     private static final Orders.Topics TOPICS = new Orders.Topics("orders", "payments", "results");
     private static final Duration PAUSE = Pace.of(Duration.ofMillis(500));
-    private static final Duration LIFE = Pace.of(Duration.ofSeconds(75));
+    private static final Duration LIFE = Duration.ofSeconds(75).plus(Pace.added(Duration.ofSeconds(10)));
     private static final Duration COMMIT_INTERVAL = Pace.of(Duration.ofMillis(100));
     private static final Duration PATIENCE = Duration.ofMinutes(10);
 

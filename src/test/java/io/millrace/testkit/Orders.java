@@ -3,6 +3,8 @@ package io.millrace.testkit;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +31,11 @@ public record Orders(String bootstrap, Topics topics) {
     private static final int CUSTOMERS = 7;
     private static final int ITEMS = 5;
     private static final int EACH_PAID = 3;
-    private static final long BEGIN_MS = 1_700_006_400_000L;
+
+    /** Long enough ago that no order comes from the future, and not so long that retention takes the first ones from the join's changelog. */
+    private static final long BEGIN_MS =
+            Instant.now().truncatedTo(ChronoUnit.DAYS).minus(Duration.ofDays(300)).toEpochMilli();
+
     private static final long MINUTE_MS = 60_000;
     private static final long HOUR_MS = 60 * MINUTE_MS;
 
