@@ -7,6 +7,7 @@ import io.vertx.core.Context;
 import io.vertx.core.ThreadingModel;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.VertxInternal;
+import io.vertx.core.internal.WorkerExecutorInternal;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.spi.cluster.NodeInfo;
 import io.vertx.core.spi.cluster.RegistrationInfo;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +42,9 @@ final class KnownNodes extends HazelcastClusterManager {
 
     /** Where the event bus of a process listens, which never changes. */
     private final Map<String, NodeInfo> places = new ConcurrentHashMap<>();
+
+    /** Vert.x ends the threads of a pool that nobody refers to any more. */
+    private final List<WorkerExecutorInternal> pools = new CopyOnWriteArrayList<>();
 
     /** As they were at the last change. */
     private final AtomicReference<Map<Integer, UUID>> members;
@@ -91,12 +96,13 @@ final class KnownNodes extends HazelcastClusterManager {
         readers = new Readers(addresses, reader(vertx, "millrace-places"));
     }
 
-    private static Context reader(Vertx vertx, String name) {
+    private Context reader(Vertx vertx, String name) {
         VertxInternal internal = (VertxInternal) vertx;
+        WorkerExecutorInternal threads = internal.createSharedWorkerExecutor(name, READING_THREADS);
+        pools.add(threads);
         return internal.contextBuilder()
                 .withThreadingModel(ThreadingModel.EVENT_LOOP)
-                .withWorkerPool(internal.createSharedWorkerExecutor(name, READING_THREADS)
-                        .pool())
+                .withWorkerPool(threads.pool())
                 .build();
     }
 
@@ -172,6 +178,6 @@ final class KnownNodes extends HazelcastClusterManager {
     @Override
     public void leave(Completable<Void> left) {
         super.leave((done, failure) ->
-                left.complete(done, failure instanceof HazelcastInstanceNotActiveException ? null : failure));
+                left.complete(null, failure instanceof HazelcastInstanceNotActiveException ? null : failure));
     }
 }

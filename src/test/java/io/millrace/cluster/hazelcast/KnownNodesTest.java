@@ -23,7 +23,9 @@ import io.vertx.core.eventbus.Message;
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.eventbus.ReplyFailure;
 import io.vertx.core.spi.cluster.ClusterManager;
+import io.vertx.core.spi.cluster.NodeInfo;
 import io.vertx.core.spi.cluster.RegistrationInfo;
+import java.lang.ref.Cleaner;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -107,6 +109,29 @@ class KnownNodesTest {
                             refused -> assertThat(refused.failureType()).isEqualTo(ReplyFailure.NO_HANDLERS));
         } finally {
             answersAgain.countDown();
+            await(vertx.close());
+            node.close();
+        }
+    }
+
+    @Test
+    void tablesAreReadAfterGarbageWasCollected() throws Exception {
+        HazelcastNode node = node();
+        ClusterManager known = node.clusterManager();
+        Vertx vertx = await(Vertx.builder().withClusterManager(known).buildClustered());
+        try {
+            for (int round = 0; round < 3; round++) {
+                CountDownLatch cleaned = new CountDownLatch(1);
+                Cleaner.create().register(new Object(), cleaned::countDown);
+                System.gc();
+                assertThat(cleaned.await(PATIENCE_SECONDS, TimeUnit.SECONDS)).isTrue();
+                Promise<NodeInfo> stranger = Promise.promise();
+
+                known.getNodeInfo(UUID.randomUUID().toString(), stranger);
+
+                assertThatThrownBy(() -> await(stranger.future())).hasMessageContaining("Not a member");
+            }
+        } finally {
             await(vertx.close());
             node.close();
         }
