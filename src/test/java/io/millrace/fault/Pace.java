@@ -9,6 +9,10 @@ import java.time.Duration;
 final class Pace {
     private static final int SLOWER = Integer.getInteger("millrace.fault.slower", 1);
 
+    /** For how long clients try: nodes that share their machine may take minutes to start. */
+    static final int CLIENT_PATIENCE_MS =
+            (int) Duration.ofMinutes(4).plus(added(Duration.ofSeconds(20))).toMillis();
+
     private Pace() {}
 
     /** What a usual pause comes to. */

@@ -94,8 +94,8 @@ final class WatchedLoad implements AutoCloseable {
                 bootstrap,
                 Map.of(
                         "request.timeout.ms", 3_000,
-                        "delivery.timeout.ms", 240_000,
-                        "max.block.ms", 240_000,
+                        "delivery.timeout.ms", Pace.CLIENT_PATIENCE_MS,
+                        "max.block.ms", Pace.CLIENT_PATIENCE_MS,
                         "reconnect.backoff.ms", 20,
                         "reconnect.backoff.max.ms", 200,
                         "socket.connection.setup.timeout.ms", 1_000,

@@ -63,7 +63,8 @@ final class WatchedShares implements AutoCloseable {
     }
 
     private void write() {
-        try (KafkaProducer<String, String> producer = Clients.producer(bootstrap, Map.of("max.block.ms", 240_000))) {
+        try (KafkaProducer<String, String> producer =
+                Clients.producer(bootstrap, Map.of("max.block.ms", Pace.CLIENT_PATIENCE_MS))) {
             for (int number = 0; writing; number++) {
                 String value = Integer.toString(number);
                 var unused = producer.send(new ProducerRecord<>(TOPIC, value, value), (metadata, failure) -> {

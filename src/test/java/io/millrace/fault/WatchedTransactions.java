@@ -67,12 +67,18 @@ final class WatchedTransactions implements AutoCloseable {
 
     /** A single request is given up soon, what it was for is not. */
     private static final Map<String, Object> CLIENTS = Map.of(
-            "request.timeout.ms", 3_000,
-            "reconnect.backoff.max.ms", 200,
-            "socket.connection.setup.timeout.ms", 1_000,
-            "default.api.timeout.ms", 240_000,
-            "max.block.ms", 240_000,
-            "delivery.timeout.ms", 240_000);
+            "request.timeout.ms",
+            3_000,
+            "reconnect.backoff.max.ms",
+            200,
+            "socket.connection.setup.timeout.ms",
+            1_000,
+            "default.api.timeout.ms",
+            Pace.CLIENT_PATIENCE_MS,
+            "max.block.ms",
+            Pace.CLIENT_PATIENCE_MS,
+            "delivery.timeout.ms",
+            Pace.CLIENT_PATIENCE_MS);
 
     private final FaultCluster cluster;
     private final Random random;

@@ -33,8 +33,10 @@ public record Orders(String bootstrap, Topics topics) {
     private static final int EACH_PAID = 3;
 
     /** Long enough ago that no order comes from the future, and not so long that retention takes the first ones from the join's changelog. */
-    private static final long BEGIN_MS =
-            Instant.now().truncatedTo(ChronoUnit.DAYS).minus(Duration.ofDays(300)).toEpochMilli();
+    private static final long BEGIN_MS = Instant.now()
+            .truncatedTo(ChronoUnit.DAYS)
+            .minus(Duration.ofDays(300))
+            .toEpochMilli();
 
     private static final long MINUTE_MS = 60_000;
     private static final long HOUR_MS = 60 * MINUTE_MS;
