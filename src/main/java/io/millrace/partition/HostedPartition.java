@@ -45,6 +45,7 @@ import java.util.function.Function;
  */
 public final class HostedPartition {
     private final PartitionLog log;
+    private final TurnedAway turnedAway = new TurnedAway();
     private final QueueBudget budget;
     private final ConcurrentLinkedQueue<PartitionCommand> inbox = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean scheduled = new AtomicBoolean();
@@ -183,14 +184,26 @@ public final class HostedPartition {
     public void append(AppendBatch batch, int slot, ByteBuffer records) {
         int sizeBytes = records.remaining();
         if (!budget.reserve(sizeBytes)) {
-            batch.refuse(
+            refuse(
+                    batch,
                     slot,
+                    records,
                     new Refusal(
                             Refusal.Reason.THROTTLED,
                             topicPartition() + ": too many appends are waiting for the disk; send again later"));
             return;
         }
         enqueue(new QueuedAppend(batch, slot, records, sizeBytes, budget, AppendOrigin.CLIENT, QueuedAppend.ANY_EPOCH));
+    }
+
+    /** Refuses records of a client instead of {@link #append}, and remembers that for the batches that are on their way behind them. */
+    public void refuse(AppendBatch batch, int slot, ByteBuffer records, Refusal refusal) {
+        turnedAway.refused(records, records.position(), refusal);
+        batch.refuse(slot, refusal);
+    }
+
+    TurnedAway turnedAway() {
+        return turnedAway;
     }
 
     /**

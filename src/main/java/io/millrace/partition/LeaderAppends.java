@@ -35,6 +35,7 @@ final class LeaderAppends {
     private final StorageHealth health;
     private final Function<Throwable, Refusal> goOffline;
     private final TransactionGate gate;
+    private final TurnedAway turnedAway;
     private final PendingAppends pending = new PendingAppends();
     private long writeFailedAtMs = -GAP_MS;
 
@@ -51,6 +52,7 @@ final class LeaderAppends {
         this.log = partition.log();
         this.traffic = partition.traffic();
         this.gate = new TransactionGate(partition);
+        this.turnedAway = partition.turnedAway();
         this.state = state;
         this.assignment = assignment;
         this.flush = flush;
@@ -67,7 +69,7 @@ final class LeaderAppends {
         }
         Optional<Refusal> refusal = admit(append, acks);
         if (refusal.isPresent()) {
-            settle(append, refused(refusal.get()));
+            turnAway(append, refusal.get());
             return;
         }
         ProduceTransaction transaction = append.batch().transaction();
@@ -112,11 +114,16 @@ final class LeaderAppends {
         for (QueuedAppend append : gate.onAnswer(verification, refusal)) {
             Optional<Refusal> closed = refusal.isPresent() ? refusal : admit(append, acks(append));
             if (closed.isPresent()) {
-                settle(append, refused(closed.get()));
+                turnAway(append, closed.get());
             } else {
                 appendAdmitted(append.verified(), acks(append));
             }
         }
+    }
+
+    private void turnAway(QueuedAppend append, Refusal refusal) {
+        turnedAway.refused(append.records(), append.start(), refusal);
+        settle(append, refused(refusal));
     }
 
     private void appendAdmitted(QueuedAppend append, short acks) {
@@ -171,8 +178,9 @@ final class LeaderAppends {
                 traffic.appended(appended.end().offset() - appended.baseOffset(), append.sizeBytes());
             } else if (outcome instanceof AppendOutcome.Refused refused) {
                 traffic.appendFailed();
-                return behindGap(refused);
+                return behindGap(append, refused);
             }
+            turnedAway.taken(append.records(), append.start());
             return outcome;
         } catch (IOException failure) {
             traffic.appendFailed();
@@ -184,19 +192,23 @@ final class LeaderAppends {
         }
     }
 
-    /**
-     * Batches that were on their way behind one that the disk did not take are out of order through no fault of their producer. Some clients
-     * would begin a new epoch, and write everything again that was not acknowledged yet.
-     */
-    private AppendOutcome behindGap(AppendOutcome.Refused refused) {
-        boolean afterFailure = refused.refusal().reason() == Refusal.Reason.OUT_OF_ORDER_SEQUENCE
-                && assignment.owner().nowMs() - writeFailedAtMs < GAP_MS;
-        return afterFailure
-                ? refused(new Refusal(
-                        Refusal.Reason.STORAGE_ERROR,
-                        log.topicPartition()
-                                + ": a batch before this one could not be written, and has to come again first"))
+    /** Batches that were on their way behind one that was not taken are out of order through no fault of their producer: {@link TurnedAway}. */
+    private AppendOutcome behindGap(QueuedAppend append, AppendOutcome.Refused refused) {
+        if (refused.refusal().reason() != Refusal.Reason.OUT_OF_ORDER_SEQUENCE) {
+            return refused;
+        }
+        if (assignment.owner().nowMs() - writeFailedAtMs < GAP_MS) {
+            return comesAgain(Refusal.Reason.STORAGE_ERROR, "could not be written");
+        }
+        return turnedAway.explains(append.records(), append.start())
+                ? comesAgain(Refusal.Reason.NOT_ENOUGH_REPLICAS, "was turned away")
                 : refused;
+    }
+
+    /** @param reason one for which all clients send a batch again as it is */
+    private AppendOutcome comesAgain(Refusal.Reason reason, String what) {
+        return refused(new Refusal(
+                reason, log.topicPartition() + ": a batch before this one " + what + ", and has to come again first"));
     }
 
     private void park(QueuedAppend append, long requiredOffset, AppendOutcome outcome) {

@@ -96,7 +96,7 @@ public final class HostedProduceService implements ProduceService {
             batch.refuse(slot, notForClients(hosted.get().topicPartition()));
         } else if (reserve.isScarce() && !hasRoom(hosted.get())) {
             reserve.countRefused();
-            batch.refuse(slot, noRoom(hosted.get()));
+            hosted.get().refuse(batch, slot, command.records(), noRoom(hosted.get()));
         } else if (hosted.get().log().config().schemaChecks().isOn()) {
             look(caller, batch, slot, hosted.get(), command);
         } else {
@@ -108,7 +108,7 @@ public final class HostedProduceService implements ProduceService {
         guarded.look(
                 caller, partition, command.records(), partition.log().config().schemaChecks(), complaint -> {
                     if (complaint.isPresent()) {
-                        batch.refuse(slot, complaint.get());
+                        partition.refuse(batch, slot, command.records(), complaint.get());
                     } else {
                         partition.append(batch, slot, command.records());
                         verticles.wakeOwners();

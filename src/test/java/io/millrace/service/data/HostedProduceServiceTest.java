@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -167,6 +168,39 @@ class HostedProduceServiceTest {
         assertThat(reason(reply)).isEqualTo(Refusal.Reason.NOT_ENOUGH_REPLICAS);
         assertThat(value(await(node.append(topic, 0, 1, PATIENT_MS))).baseOffset())
                 .isZero();
+    }
+
+    @Test
+    void batchesBehindOneThatWasTurnedAwayComeAgainAndAreNotOutOfOrder() {
+        TopicId topic = node.createTopicWithoutFollower("orders", Map.of("min.insync.replicas", "2"));
+        value(await(node.append(topic, 0, ofProducer(0), 1, PATIENT_MS)));
+        assertThat(refusal(topic, 1, ALL)).isEqualTo(Refusal.Reason.NOT_ENOUGH_REPLICAS);
+
+        // With acks=1 the partition takes batches, as it does once a follower is back.
+        assertThat(refusal(topic, 2, 1)).isEqualTo(Refusal.Reason.NOT_ENOUGH_REPLICAS);
+        assertThat(refusal(topic, 3, 1)).isEqualTo(Refusal.Reason.NOT_ENOUGH_REPLICAS);
+        for (int sequence = 1; sequence <= 3; sequence++) {
+            assertThat(value(await(node.append(topic, 0, ofProducer(sequence), 1, PATIENT_MS)))
+                            .baseOffset())
+                    .isEqualTo(sequence);
+        }
+
+        assertThat(refusal(topic, 5, 1)).as("a gap of its own").isEqualTo(Refusal.Reason.OUT_OF_ORDER_SEQUENCE);
+    }
+
+    @Test
+    void aProducerThatNeverSendsTheFirstAgainHearsOfItsGap() {
+        TopicId topic = node.createTopicWithoutFollower("orders", Map.of("min.insync.replicas", "2"));
+        value(await(node.append(topic, 0, ofProducer(0), 1, PATIENT_MS)));
+        refusal(topic, 1, ALL);
+
+        assertThat(Stream.generate(() -> refusal(topic, 2, 1)).limit(20))
+                .startsWith(Refusal.Reason.NOT_ENOUGH_REPLICAS)
+                .endsWith(Refusal.Reason.OUT_OF_ORDER_SEQUENCE);
+    }
+
+    private Refusal.Reason refusal(TopicId topic, int sequence, int acks) {
+        return reason(await(node.append(topic, 0, ofProducer(sequence), acks, PATIENT_MS)));
     }
 
     @Test
