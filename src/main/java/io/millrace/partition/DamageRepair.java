@@ -87,12 +87,10 @@ final class DamageRepair {
         if (!lamented.equals(Optional.of(damage))) {
             lamented = Optional.of(damage);
             log.error(
-                    "{}: {}; no other replica is in sync to copy them from. Reads of them are refused, all else goes on."
-                            + " Restore the file from a backup while this node is stopped, or delete the records before"
-                            + " offset {} and read on behind the damage",
+                    "{}: {}; no other replica is in sync to copy them from. Reads of them are refused, all else goes on. {}",
                     partitionLog.topicPartition(),
                     damage.sentence(),
-                    damage.offset());
+                    damage.advice());
         }
     }
 }

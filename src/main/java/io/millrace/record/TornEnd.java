@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 
 /**
@@ -31,6 +32,13 @@ public final class TornEnd {
 
     /** As {@link #offsetBehind(Path, long)}, where the first batch that is not sound is at {@code at}, and has that offset or a later one. */
     public static OptionalLong offsetBehind(ByteBuffer bytes, int at, long nextOffset) {
+        return positionBehind(bytes, at, nextOffset).stream()
+                .mapToLong(bytes::getLong)
+                .findFirst();
+    }
+
+    /** Where that batch begins. */
+    public static OptionalInt positionBehind(ByteBuffer bytes, int at, long nextOffset) {
         RecordBatch batch = new RecordBatch();
         // Sizes may be what is damaged, so a batch can begin anywhere.
         for (int behind = at + 1; behind <= bytes.capacity() - RecordBatch.HEADER_BYTES; behind++) {
@@ -38,10 +46,10 @@ public final class TornEnd {
             if (offset >= nextOffset
                     && offset - nextOffset < bytes.capacity() // Each record takes a byte at least.
                     && isSound(bytes, behind, batch)) {
-                return OptionalLong.of(offset);
+                return OptionalInt.of(behind);
             }
         }
-        return OptionalLong.empty();
+        return OptionalInt.empty();
     }
 
     private static boolean isSound(ByteBuffer bytes, int at, RecordBatch batch) {

@@ -213,7 +213,10 @@ public final class LogLoader {
             return LeaderEpochCache.load(file);
         } catch (CheckpointFile.Damaged damaged) {
             LOG.atLevel(clean ? Level.WARN : Level.INFO)
-                    .log("{}: taking the leader epochs from the records: {}", topicPartition, damaged.getMessage());
+                    .log(
+                            "{}: taking the leader epochs from the records, which loses nothing: {}",
+                            topicPartition,
+                            damaged.getMessage());
             Files.delete(file);
             return LeaderEpochCache.load(file);
         }

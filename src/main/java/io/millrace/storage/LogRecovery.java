@@ -164,6 +164,9 @@ final class LogRecovery {
                     records.sizeBytes() - cursor.position(),
                     torn ? " that no force had brought to the disk" : "",
                     damage);
+            if (!torn && due.isEmpty()) {
+                CutRecords.keep(topicPartition, records, cursor.position(), nextOffset);
+            }
             records.truncateTo(cursor.position());
         }
         settleTransactions(segment, nextOffset);

@@ -6,6 +6,7 @@ import io.millrace.storage.segment.LogSegment;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +19,7 @@ final class SegmentAudit {
     private static final ThreadLocal<ByteBuffer> WINDOW =
             ThreadLocal.withInitial(() -> ByteBuffer.allocateDirect(BatchCursor.SCAN_WINDOW_BYTES));
     private static final long UNKNOWN = -1;
+    private static final int PEEK_BYTES = 4_096;
 
     private final LogState state;
     private final LogSegment segment;
@@ -105,7 +107,18 @@ final class SegmentAudit {
             return damage(cursor.position(), first, "the batch ends before it begins");
         }
         if (!cursor.crcIsValid()) {
-            return damage(cursor.position(), first, "the checksum does not match");
+            int position = cursor.position();
+            long behind = batch.nextOffset();
+            // The damage may be in the count of its records: the next batch has to agree.
+            BatchCursor next =
+                    new BatchCursor(segment.records(), cursor.nextPosition(), limit, ByteBuffer.allocate(PEEK_BYTES));
+            boolean agrees = next.next() && next.batch().baseOffset() == behind && behind > first;
+            return new Damage(
+                    segment.records().path(),
+                    position,
+                    first,
+                    "the checksum does not match",
+                    agrees ? OptionalLong.of(behind) : OptionalLong.empty());
         }
         OptionalInt epoch = state.epochs().dueInsteadOf(batch);
         return epoch.isPresent() ? damage(cursor.position(), first, wrongEpoch(batch, epoch)) : null;

@@ -3,9 +3,13 @@ package io.millrace.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.millrace.record.RecordBatch;
 import io.millrace.testkit.Await;
+import io.millrace.testkit.ChildProcess;
 import io.millrace.testkit.ClientSession;
 import io.millrace.testkit.FatJarNode;
+import io.millrace.testkit.HttpProbe;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -72,6 +76,69 @@ class TornTailIT {
                 assertThat(session.read(topic, 0, 51)).hasSize(51);
             }
         }
+    }
+
+    @Test
+    void keepsSoundRecordsThatAreCutOffWithADamagedBatch(@TempDir Path home) throws Exception {
+        try (FatJarNode node = new FatJarNode(home, Map.of())) {
+            node.start();
+            String topic = threeBatches(node);
+            node.kill();
+            damageSecondBatch(segment(node, topic));
+
+            node.start();
+
+            Path kept = segment(node, topic).resolveSibling("00000000000000000002.cut");
+            Await.untilAsserted(
+                    "it says so",
+                    () -> assertThat(node.story()).contains("may have been acknowledged", kept.toString()));
+            try (ChildProcess dump = FatJarNode.run(home, "dump-log", kept.toString())) {
+                assertThat(dump.awaitExit(Await.PATIENCE)).as(dump.story()).isZero();
+                assertThat(dump.story()).contains("offsets 2-2");
+            }
+            node.kill();
+            node.start();
+            assertThat(kept).as("a start leaves it alone").exists();
+        }
+    }
+
+    @Test
+    void raisesAnAlertThatSaysWhereReadersCanGoOnBehindDamage(@TempDir Path home) throws Exception {
+        try (FatJarNode node = new FatJarNode(home, Map.of("alert.after.ms", "1000"))) {
+            node.start();
+            String topic = threeBatches(node);
+            node.terminate(Await.PATIENCE);
+            damageSecondBatch(segment(node, topic));
+            node.start();
+
+            try (ClientSession session = new ClientSession(node)) {
+                assertThat(session.read(topic, 0, 1)).hasSize(1);
+                Await.untilAsserted(
+                        "there is an alert",
+                        () -> assertThat(new HttpProbe(node.http())
+                                        .get("/admin/alerts")
+                                        .body())
+                                .contains("damaged_records", "from offset 1 to 1", "go on at offset 2"));
+                assertThat(session.read(topic, 2, 1).get(0).offset()).isEqualTo(2);
+            }
+        }
+    }
+
+    private static String threeBatches(FatJarNode node) throws Exception {
+        try (ClientSession session = new ClientSession(node)) {
+            String topic = session.topic(1, Map.of());
+            for (int batch = 0; batch < 3; batch++) {
+                session.fill(topic, 1);
+            }
+            return topic;
+        }
+    }
+
+    private static void damageSecondBatch(Path segment) throws Exception {
+        byte[] whole = Files.readAllBytes(segment);
+        int batchBytes = new RecordBatch().wrap(ByteBuffer.wrap(whole), 0).sizeBytes();
+        whole[2 * batchBytes - 2] ^= 1;
+        Files.write(segment, whole);
     }
 
     @Test

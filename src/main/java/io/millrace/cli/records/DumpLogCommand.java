@@ -67,7 +67,7 @@ public final class DumpLogCommand implements Callable<Integer> {
         String suffix =
                 SNAPSHOT_OF_METADATA.matcher(name).matches() ? "log" : name.substring(name.lastIndexOf('.') + 1);
         return switch (suffix) {
-            case "log" -> new SegmentDump(console, deep).print(file);
+            case "log", "cut" -> new SegmentDump(console, deep).print(file);
             case "index", "timeindex", "txnindex", "snapshot" -> new IndexDump(console, suffix).print(file);
             default -> text(file, name);
         };

@@ -107,6 +107,7 @@ public final class NodeFindings {
             }
             List<JsonObject> unwell = ofHealth();
             storeTrouble.apply(0).forEach((name, sentence) -> unwell.add(Alerts.of(name, Alerts.CRITICAL, sentence)));
+            ofDamage().ifPresent(unwell::add);
             found.addAll(unwell);
             long now = clock.nowNanos();
             lasting.observe(found.stream().map(NodeFindings::name).toList(), now);
@@ -146,6 +147,25 @@ public final class NodeFindings {
             }
         }
         return found;
+    }
+
+    /** Where other replicas are in sync it is mended before it is old enough for an alert. */
+    private Optional<JsonObject> ofDamage() {
+        var damaged = replicas.damaged();
+        if (damaged.isEmpty()) {
+            return Optional.empty();
+        }
+        var first = damaged.entrySet().iterator().next();
+        return Optional.of(Alerts.of(
+                "damaged_records",
+                Alerts.CRITICAL,
+                "Broker %d has damaged records in %s. In %s %s. %s"
+                        .formatted(
+                                nodeId,
+                                Alerts.some(List.copyOf(damaged.keySet())),
+                                first.getKey(),
+                                first.getValue().sentence(),
+                                first.getValue().advice())));
     }
 
     private Optional<JsonObject> ofDisk(LogDirFacts directory, int index) {

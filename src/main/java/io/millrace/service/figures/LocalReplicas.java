@@ -11,6 +11,7 @@ import io.millrace.partition.HostedPartition;
 import io.millrace.partition.PartitionDirectory;
 import io.millrace.partition.waiting.BlockingPool;
 import io.millrace.partition.waiting.PartitionSnapshot;
+import io.millrace.storage.Damage;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -18,6 +19,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** The replicas on this node, as people look at them. Thread-safe because it reads what partitions publish. */
 public final class LocalReplicas {
@@ -64,6 +67,18 @@ public final class LocalReplicas {
                 .map(hosted -> hosted.topicPartition().toString())
                 .sorted()
                 .toList();
+    }
+
+    /** What is known to be damaged here, by the names of partitions. */
+    public SortedMap<String, Damage> damaged() {
+        SortedMap<String, Damage> found = new TreeMap<>();
+        for (HostedPartition hosted : directory.all()) {
+            hosted.log()
+                    .damage()
+                    .first()
+                    .ifPresent(damage -> found.put(hosted.topicPartition().toString(), damage));
+        }
+        return found;
     }
 
     /** The replicas of a topic that are here, by partition. */

@@ -276,7 +276,7 @@ public final class ProducerStateManager {
                 return;
             } catch (CorruptRecordException damaged) {
                 log.info(
-                        "{}: taking producers from an older snapshot and the records: {}",
+                        "{}: taking producers from an older snapshot and the records, which loses nothing: {}",
                         partition,
                         damaged.getMessage());
                 snapshots.delete(offset);

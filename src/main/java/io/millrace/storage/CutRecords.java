@@ -1,0 +1,76 @@
+package io.millrace.storage;
+
+import io.millrace.common.FileReasons;
+import io.millrace.common.TopicPartition;
+import io.millrace.record.TornEnd;
+import io.millrace.storage.segment.SegmentFile;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.OptionalInt;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps sound records that a start cuts off with a batch that the disk has damaged. They may have been acknowledged, and this may be their only
+ * replica. Stateless.
+ */
+final class CutRecords {
+    private static final Logger LOG = LoggerFactory.getLogger(CutRecords.class);
+
+    /** How far behind the damage a sound batch is looked for. */
+    private static final int SEARCH_BYTES = 16 << 20;
+
+    private static final int PIECE_BYTES = 1 << 16;
+
+    private CutRecords() {}
+
+    /**
+     * Copies the rest of a file, from the first sound batch behind {@code position} on, to a file beside it, if there is such a batch. Where the
+     * disk does not take it, the start goes on.
+     *
+     * @param offset of the damaged batch
+     */
+    static void keep(TopicPartition partition, SegmentFile records, int position, long offset) throws IOException {
+        ByteBuffer behind = ByteBuffer.allocate(Math.min(SEARCH_BYTES, records.sizeBytes() - position));
+        records.readFully(behind, position);
+        OptionalInt sound = TornEnd.positionBehind(behind.flip(), 0, offset);
+        if (sound.isEmpty()) {
+            return;
+        }
+        int from = sound.getAsInt();
+        long first = behind.getLong(from);
+        Path copy = records.path().resolveSibling("%020d.cut".formatted(first));
+        String kept;
+        try {
+            copy(records, position + from, copy);
+            kept = "The sound ones from offset " + first + " on are kept in " + copy
+                    + ", which millrace dump-log reads; delete it when you need it no more";
+        } catch (IOException failed) {
+            kept = "A copy of the sound ones from offset " + first + " on could not be kept: " + FileReasons.of(failed);
+        }
+        LOG.error(
+                "{}: the disk has damaged the batch at offset {}, and the log ends there now. What is cut off may have been acknowledged:"
+                        + " it is copied again from another replica, or lost where there is none. {}",
+                partition,
+                offset,
+                kept);
+    }
+
+    private static void copy(SegmentFile records, int from, Path to) throws IOException {
+        try (FileChannel copy = FileChannel.open(
+                to, StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING)) {
+            ByteBuffer piece = ByteBuffer.allocate(PIECE_BYTES);
+            for (int at = from; at < records.sizeBytes(); at += piece.limit()) {
+                records.readFully(piece.clear().limit(Math.min(PIECE_BYTES, records.sizeBytes() - at)), at);
+                piece.flip();
+                while (piece.hasRemaining()) {
+                    copy.write(piece);
+                }
+            }
+            copy.force(true);
+        }
+    }
+}
