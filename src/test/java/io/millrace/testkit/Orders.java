@@ -33,6 +33,7 @@ public record Orders(String bootstrap, Topics topics) {
     private static final int EACH_PAID = 3;
 
     /** Long enough ago that no order comes from the future, and not so long that retention takes the first ones from the join's changelog. */
+    @SuppressWarnings("TimeInStaticInitializer") // One date for all orders of a run.
     private static final long BEGIN_MS = Instant.now()
             .truncatedTo(ChronoUnit.DAYS)
             .minus(Duration.ofDays(300))

@@ -3,50 +3,68 @@ package io.millrace.cluster.hazelcast;
 import com.hazelcast.core.LifecycleEvent;
 import com.hazelcast.core.LifecycleEvent.LifecycleState;
 import io.vertx.core.Vertx;
-import io.vertx.spi.cluster.hazelcast.HazelcastClusterManager;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes this node's addresses on the event bus known again for a while after the membership has changed.
+ * Makes this node's addresses on the event bus known again when the table of all nodes lacks them.
  *
- * <p>A node that was frozen, or cut off, takes the others for dead when it comes back, and Vert.x at that node then takes their
- * addresses out of the table. By then the table may be the common one again, and the others are not told: nobody could reach
- * them until the next change. How long such a node is busy with it nobody knows, hence several times.
+ * <p>Whoever takes a node for dead takes its addresses out of the table. By then that node may be back, and it is not told: nobody could reach
+ * it any more. A table that is silent holds such a removal up for minutes, and loses what is said meanwhile. So this looks soon after the
+ * membership has changed, and ever again.
  *
- * <p>Thread-safe because its only state is atomic. Bounded by one renewal at a time.
+ * <p>Thread-safe because its only state is atomic. Bounded by one look at a time.
  */
 final class AddressRenewal {
     private static final Logger log = LoggerFactory.getLogger(AddressRenewal.class);
 
-    private static final long[] AFTER_CHANGE_MS = {500, 2_000, 5_000, 10_000, 20_000};
+    static final long LOOK_MS = 10_000;
+
+    private static final long[] AFTER_CHANGE_MS = {500, 2_000, 5_000};
 
     private final Vertx vertx;
-    private final HazelcastClusterManager manager;
+    private final KnownNodes manager;
     private final AtomicBoolean underWay = new AtomicBoolean();
 
-    AddressRenewal(Vertx vertx, HazelcastClusterManager manager) {
+    AddressRenewal(Vertx vertx, KnownNodes manager) {
         this.vertx = vertx;
         this.manager = manager;
+    }
+
+    /** Looks at such intervals from now on, until Vert.x ends. */
+    void start(long intervalMs) {
+        vertx.setPeriodic(intervalMs, ignored -> look());
     }
 
     /** The membership has changed. Any thread. */
     void onChange() {
         for (long afterMs : AFTER_CHANGE_MS) {
             if (manager.isActive()) {
-                vertx.setTimer(afterMs, ignored -> renew());
+                vertx.setTimer(afterMs, ignored -> renew(true));
             }
         }
     }
 
-    /** Does what Vert.x does itself when two clusters have become one: says all of this node's addresses again. */
-    private void renew() {
+    private void look() {
+        renew(false);
+    }
+
+    /**
+     * Does what Vert.x does itself when two clusters have become one: says all of this node's addresses again, and reads those of others anew.
+     *
+     * @param anyway also where none is missing
+     */
+    private void renew(boolean anyway) {
         if (manager.isActive() && underWay.compareAndSet(false, true)) {
-            vertx.executeBlocking(() -> {
-                        manager.stateChanged(new LifecycleEvent(LifecycleState.MERGED));
-                        return null;
-                    })
+            vertx.executeBlocking(
+                            () -> {
+                                if (anyway || !manager.isListed()) {
+                                    manager.stateChanged(new LifecycleEvent(LifecycleState.MERGED));
+                                }
+                                return null;
+                            },
+                            false)
                     .onComplete(done -> {
                         underWay.set(false);
                         if (done.failed()) {

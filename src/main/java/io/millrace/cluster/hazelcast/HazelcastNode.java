@@ -175,7 +175,9 @@ public final class HazelcastNode implements AutoCloseable {
 
     /** As the other method, with another time for a split to heal. */
     void keepWithinReach(Vertx vertx, Duration splitPatience) {
-        membership.onChange(new AddressRenewal(vertx, clusterManager)::onChange);
+        AddressRenewal renewal = new AddressRenewal(vertx, clusterManager);
+        membership.onChange(renewal::onChange);
+        renewal.start(AddressRenewal.LOOK_MS);
         new SplitWatch(
                         vertx,
                         () -> membership.members().size(),

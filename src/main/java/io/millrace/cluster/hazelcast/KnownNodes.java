@@ -13,6 +13,9 @@ import io.vertx.core.spi.cluster.NodeInfo;
 import io.vertx.core.spi.cluster.RegistrationInfo;
 import io.vertx.core.spi.cluster.RegistrationListener;
 import io.vertx.spi.cluster.hazelcast.HazelcastClusterManager;
+import io.vertx.spi.cluster.hazelcast.impl.HazelcastRegistrationInfo;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -33,12 +36,18 @@ import org.jspecify.annotations.Nullable;
  */
 final class KnownNodes extends HazelcastClusterManager {
     private static final String TLS = "tls";
+    private static final String ADDRESSES = "__vertx.subs";
+    private static final String PLACES = "__vertx.nodeInfo";
     private static final int READING_THREADS = 2;
 
     /** Places that are kept although their processes are no members: one that was cut off comes back as it was. */
     private static final int MOST_PLACES = 256;
 
+    private final HazelcastInstance instance;
     private final HazelcastMembership membership;
+
+    /** What this node has put into the table of addresses. */
+    private final Set<Hearer> own = ConcurrentHashMap.newKeySet();
 
     /** Where the event bus of a process listens, which never changes. */
     private final Map<String, NodeInfo> places = new ConcurrentHashMap<>();
@@ -56,8 +65,11 @@ final class KnownNodes extends HazelcastClusterManager {
     /** Have threads of their own, so that addresses that are overdue keep nobody from finding a place. */
     private record Readers(AddressLookups addresses, Context places) {}
 
+    private record Hearer(String address, RegistrationInfo registration) {}
+
     KnownNodes(HazelcastInstance instance, HazelcastMembership membership) {
         super(instance);
+        this.instance = instance;
         this.membership = membership;
         this.members = new AtomicReference<>(membership.members());
         membership.onChange(this::forgetWhoLeft);
@@ -172,6 +184,29 @@ final class KnownNodes extends HazelcastClusterManager {
         heard.reads(address);
         super.getRegistrations(
                 address, (found, failure) -> asked.complete(failure == null ? heard.of(found) : found, failure));
+    }
+
+    @Override
+    public void addRegistration(String address, RegistrationInfo registration, Completable<Void> added) {
+        if (!registration.localOnly()) {
+            own.add(new Hearer(address, registration));
+        }
+        super.addRegistration(address, registration, added);
+    }
+
+    @Override
+    public void removeRegistration(String address, RegistrationInfo registration, Completable<Void> removed) {
+        own.remove(new Hearer(address, registration));
+        super.removeRegistration(address, registration, removed);
+    }
+
+    /** Whether the tables have all that others need to reach this node; blocks for as long as they are silent. */
+    boolean isListed() {
+        Set<Hearer> missing = new HashSet<>(own);
+        instance.<String, HazelcastRegistrationInfo>getMultiMap(ADDRESSES)
+                .entrySet()
+                .forEach(entry -> missing.remove(new Hearer(entry.getKey(), entry.getValue().unwrap())));
+        return missing.isEmpty() && instance.getMap(PLACES).containsKey(getNodeId());
     }
 
     /** A member that has ended has left. */

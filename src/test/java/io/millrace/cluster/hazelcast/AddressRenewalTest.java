@@ -8,7 +8,7 @@ import io.millrace.testkit.Await;
 import io.millrace.testkit.FreePorts;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
-import io.vertx.spi.cluster.hazelcast.HazelcastClusterManager;
+import java.util.function.Consumer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +25,17 @@ class AddressRenewalTest {
 
     @Test
     void addressesThatWereTakenOutAreThereAgainAfterAChangeOfMembers() throws Exception {
+        assertRenewed(AddressRenewal::onChange);
+    }
+
+    @Test
+    void andLongAfterTheLastChange() throws Exception {
+        assertRenewed(renewal -> renewal.start(50));
+    }
+
+    private void assertRenewed(Consumer<AddressRenewal> occasion) throws Exception {
         HazelcastNode node = node();
+        KnownNodes known = (KnownNodes) node.clusterManager();
         Vertx vertx = Vertx.builder()
                 .with(new VertxOptions())
                 .withClusterManager(node.clusterManager())
@@ -34,11 +44,11 @@ class AddressRenewalTest {
         try {
             vertx.eventBus().consumer("here", message -> {}).completion().await(PATIENCE.toSeconds(), TimeUnit.SECONDS);
             MultiMap<String, Object> table = node.instance().getMultiMap(VERTX_TABLE);
-            boolean before = table.containsKey("here");
+            boolean before = known.isListed();
             table.remove("here");
-            boolean between = table.containsKey("here");
+            boolean between = known.isListed();
 
-            new AddressRenewal(vertx, (HazelcastClusterManager) node.clusterManager()).onChange();
+            occasion.accept(new AddressRenewal(vertx, known));
 
             assertThat(before).isTrue();
             assertThat(between).isFalse();
