@@ -15,10 +15,10 @@ import io.vertx.core.spi.cluster.RegistrationListener;
 import io.vertx.spi.cluster.hazelcast.HazelcastClusterManager;
 import io.vertx.spi.cluster.hazelcast.impl.HazelcastRegistrationInfo;
 import java.util.HashSet;
-import java.util.Set;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -205,7 +205,8 @@ final class KnownNodes extends HazelcastClusterManager {
         Set<Hearer> missing = new HashSet<>(own);
         instance.<String, HazelcastRegistrationInfo>getMultiMap(ADDRESSES)
                 .entrySet()
-                .forEach(entry -> missing.remove(new Hearer(entry.getKey(), entry.getValue().unwrap())));
+                .forEach(entry -> missing.remove(
+                        new Hearer(entry.getKey(), entry.getValue().unwrap())));
         return missing.isEmpty() && instance.getMap(PLACES).containsKey(getNodeId());
     }
 

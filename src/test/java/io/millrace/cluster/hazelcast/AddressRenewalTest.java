@@ -8,12 +8,12 @@ import io.millrace.testkit.Await;
 import io.millrace.testkit.FreePorts;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
-import java.util.function.Consumer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 /** One node, whose addresses somebody else takes out of the table that all nodes share. */
