@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -199,7 +200,7 @@ class HostedProduceServiceTest {
                 .endsWith(Refusal.Reason.OUT_OF_ORDER_SEQUENCE);
     }
 
-    private Refusal.Reason refusal(TopicId topic, int sequence, int acks) {
+    private Refusal.@Nullable Reason refusal(TopicId topic, int sequence, int acks) {
         return reason(await(node.append(topic, 0, ofProducer(sequence), acks, PATIENT_MS)));
     }
 
@@ -355,7 +356,7 @@ class HostedProduceServiceTest {
         assertThat(node.appended(topic, 0).baseOffset()).isEqualTo(1);
     }
 
-    private static Refusal.@org.jspecify.annotations.Nullable Reason reason(Outcome<AppendReply> outcome) {
+    private static Refusal.@Nullable Reason reason(Outcome<AppendReply> outcome) {
         return outcome instanceof Outcome.Refused<AppendReply> refused
                 ? refused.refusal().reason()
                 : null;
