@@ -27,7 +27,9 @@ public enum ChangeKind {
     TIER(40, "What is in the object store"),
     /** No change: nodes that follow so far know the records of streams groups. */
     STREAMS_GROUPS(45, "Streams groups"),
-    SHELVED_TOPIC(50, "Deleted topics that can come back");
+    SHELVED_TOPIC(50, "Deleted topics that can come back"),
+    /** No change: nodes that follow so far tell a leader whether they follow it. */
+    TERM_CHECKS(55, "Checks of a leader's term");
 
     /** How far this version follows. */
     public static final int HIGHEST = values()[values().length - 1].number;

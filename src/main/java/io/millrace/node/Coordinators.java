@@ -1,7 +1,10 @@
 package io.millrace.node;
 
 import io.millrace.cluster.runtime.ControllerVerticle;
+import io.millrace.node.member.LostMembers;
 import io.millrace.partition.PartitionDirectory;
+import io.millrace.peer.EventBusPeerCalls;
+import io.millrace.service.data.TermConfirmation;
 import io.millrace.service.transaction.BlockProducerIds;
 import io.millrace.service.transaction.TransactionMarkers;
 
@@ -14,6 +17,8 @@ final class Coordinators {
     private final NodeBasis node;
     private final NodeMetadata metadata;
     private final BlockProducerIds producerIds;
+    private final EventBusPeerCalls peers;
+    private final TermConfirmation terms;
     private final TransactionCoordination transactions;
     private final ShareCoordination shares;
     private final GroupCoordination groups;
@@ -27,21 +32,25 @@ final class Coordinators {
         ControllerVerticle cluster = metadata.controller();
         this.producerIds = new BlockProducerIds(
                 cluster, metadata.decisions(), () -> cluster.image().mirrors().firstProducerId());
-        this.transactions = new TransactionCoordination(node, directory, cluster, producerIds);
-        this.shares = new ShareCoordination(node, directory, cluster);
-        this.groups = new GroupCoordination(node, directory, transactions.verification(), shares);
-        this.schemas = new SchemaCoordination(node, directory, cluster);
-        this.tables = new TableCoordination(node, directory, cluster);
+        this.peers = new EventBusPeerCalls(node.vertx(), node.nodeId());
+        this.terms = new TermConfirmation(node.clock(), cluster, cluster, directory, peers);
+        ShardHosts hosts = new ShardHosts(node, directory, terms);
+        this.transactions = new TransactionCoordination(node, hosts, cluster, peers, producerIds);
+        this.shares = new ShareCoordination(node, hosts, cluster);
+        this.groups = new GroupCoordination(node, hosts, transactions.verification(), shares);
+        this.schemas = new SchemaCoordination(node, hosts, cluster);
+        this.tables = new TableCoordination(node, hosts, cluster);
         this.markers = groups.markers(transactions.logMarkers());
     }
 
     void start() {
+        terms.serve().await();
         shares.start().await();
         groups.start().await();
         transactions.start(markers).await();
         schemas.start().await();
         tables.start().await();
-        node.foundation().cluster().ifPresent(part -> transactions.follow(part.membership()));
+        node.foundation().cluster().ifPresent(part -> new LostMembers(part.membership()).onLost(peers::memberLost));
     }
 
     /** Coordinates what the images say, behind the hosting of partitions. */

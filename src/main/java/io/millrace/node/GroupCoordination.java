@@ -14,7 +14,6 @@ import io.millrace.coordinator.group.shared.MigrationPolicy;
 import io.millrace.coordinator.group.watch.AlertRules;
 import io.millrace.coordinator.runtime.CoordinatorHosting;
 import io.millrace.coordinator.runtime.CoordinatorKind;
-import io.millrace.partition.PartitionDirectory;
 import io.millrace.service.group.DeletedTopicOffsets;
 import io.millrace.service.group.GroupService;
 import io.millrace.service.group.GroupWatch;
@@ -43,10 +42,7 @@ final class GroupCoordination {
     private final CoordinatorHosting<GroupEvent> hosting;
 
     GroupCoordination(
-            NodeBasis node,
-            PartitionDirectory partitions,
-            TransactionVerification transactions,
-            ShareCoordination shares) {
+            NodeBasis node, ShardHosts hosts, TransactionVerification transactions, ShareCoordination shares) {
         BrokerConfig config = node.config();
         this.vertx = node.vertx();
         this.clock = node.clock();
@@ -61,7 +57,7 @@ final class GroupCoordination {
                 shares.effects(new OffsetTransactionEffects(transactions)),
                 this.config.commitTimeoutMs(),
                 this.config.loadBufferBytes());
-        this.hosting = new CoordinatorHosting<>(vertx, clock, config.nodeId(), partitions, kind);
+        this.hosting = hosts.of(kind);
     }
 
     private static GroupSettings settings(GroupConfig config, int maxShareSize, int maxStreamsSize) {

@@ -27,9 +27,9 @@ final class SchemaCoordination {
     private final ClusterView cluster;
     private final CoordinatorHosting<SchemaEvent> hosting;
 
-    SchemaCoordination(NodeBasis node, PartitionDirectory partitions, ClusterView cluster) {
+    SchemaCoordination(NodeBasis node, ShardHosts hosts, ClusterView cluster) {
         this.node = node;
-        this.partitions = partitions;
+        this.partitions = hosts.partitions();
         this.cluster = cluster;
         CoordinatorKind<SchemaEvent> kind = new CoordinatorKind<>(
                 SchemaLog.TOPIC,
@@ -39,7 +39,7 @@ final class SchemaCoordination {
                 COMMIT_TIMEOUT_MS,
                 LOAD_BUFFER_BYTES,
                 true);
-        this.hosting = new CoordinatorHosting<>(node.vertx(), node.clock(), node.nodeId(), partitions, kind);
+        this.hosting = hosts.of(kind);
     }
 
     /** To be told of images behind the hosting of partitions. */

@@ -12,7 +12,6 @@ import io.millrace.coordinator.runtime.Effects;
 import io.millrace.coordinator.share.ShareEvent;
 import io.millrace.coordinator.share.ShareEventCodec;
 import io.millrace.coordinator.share.ShareStates;
-import io.millrace.partition.PartitionDirectory;
 import io.millrace.peer.PeerCalls;
 import io.millrace.security.access.AccessControl;
 import io.millrace.service.data.FetchService;
@@ -47,7 +46,7 @@ final class ShareCoordination {
     /** Set before the first request of a client is taken. */
     private volatile @Nullable ShareStateStore states;
 
-    ShareCoordination(NodeBasis node, PartitionDirectory partitions, ClusterView cluster) {
+    ShareCoordination(NodeBasis node, ShardHosts hosts, ClusterView cluster) {
         this.vertx = node.vertx();
         this.clock = node.clock();
         this.broker = node.config();
@@ -62,7 +61,7 @@ final class ShareCoordination {
                 Effects.NONE,
                 config.writeTimeoutMs(),
                 config.loadBufferBytes());
-        this.hosting = new CoordinatorHosting<>(vertx, clock, broker.nodeId(), partitions, kind);
+        this.hosting = hosts.of(kind);
     }
 
     /** To be told of images behind the hosting of partitions, in this order. */

@@ -10,7 +10,6 @@ import io.millrace.coordinator.runtime.Effects;
 import io.millrace.coordinator.table.TableCoordinator;
 import io.millrace.coordinator.table.TableEvent;
 import io.millrace.coordinator.table.TableEventCodec;
-import io.millrace.partition.PartitionDirectory;
 import io.millrace.service.metadata.InternalTopicService;
 import io.millrace.tables.TableShards;
 import io.vertx.core.Future;
@@ -26,7 +25,7 @@ final class TableCoordination {
     private final ClusterView cluster;
     private final CoordinatorHosting<TableEvent> hosting;
 
-    TableCoordination(NodeBasis node, PartitionDirectory partitions, ClusterView cluster) {
+    TableCoordination(NodeBasis node, ShardHosts hosts, ClusterView cluster) {
         this.node = node;
         this.cluster = cluster;
         CoordinatorKind<TableEvent> kind = new CoordinatorKind<>(
@@ -36,7 +35,7 @@ final class TableCoordination {
                 Effects.NONE,
                 COMMIT_TIMEOUT_MS,
                 LOAD_BUFFER_BYTES);
-        this.hosting = new CoordinatorHosting<>(node.vertx(), node.clock(), node.nodeId(), partitions, kind);
+        this.hosting = hosts.of(kind);
     }
 
     /** To be told of images behind the hosting of partitions. */

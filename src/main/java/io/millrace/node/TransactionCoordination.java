@@ -2,7 +2,6 @@ package io.millrace.node;
 
 import io.millrace.cluster.ClusterView;
 import io.millrace.cluster.InternalTopics;
-import io.millrace.cluster.Membership;
 import io.millrace.cluster.runtime.ImageListener;
 import io.millrace.common.Clock;
 import io.millrace.config.TransactionConfig;
@@ -12,9 +11,7 @@ import io.millrace.coordinator.transaction.TransactionCoordinator;
 import io.millrace.coordinator.transaction.TransactionEvent;
 import io.millrace.coordinator.transaction.TransactionEventCodec;
 import io.millrace.coordinator.transaction.TransactionSettings;
-import io.millrace.node.member.LostMembers;
-import io.millrace.partition.PartitionDirectory;
-import io.millrace.peer.EventBusPeerCalls;
+import io.millrace.peer.PeerCalls;
 import io.millrace.service.data.HostedTransactionMarkers;
 import io.millrace.service.transaction.HostedTransactionService;
 import io.millrace.service.transaction.ProducerIdService;
@@ -36,19 +33,19 @@ final class TransactionCoordination {
     private static final long PATIENCE_MS = 500;
 
     private final TransactionConfig config;
-    private final EventBusPeerCalls peers;
+    private final PeerCalls peers;
     private final TransactionMarkers logMarkers;
     private final TransactionVerification verification;
     private final CoordinatorHosting<TransactionEvent> hosting;
     private final TransactionService service;
 
     TransactionCoordination(
-            NodeBasis node, PartitionDirectory partitions, ClusterView cluster, ProducerIdService producerIds) {
+            NodeBasis node, ShardHosts hosts, ClusterView cluster, PeerCalls peers, ProducerIdService producerIds) {
         Vertx vertx = node.vertx();
         Clock clock = node.clock();
         this.config = node.config().transactions();
-        this.peers = new EventBusPeerCalls(vertx, node.nodeId());
-        this.logMarkers = new HostedTransactionMarkers(vertx, clock, partitions, cluster, COMMIT_TIMEOUT_MS);
+        this.peers = peers;
+        this.logMarkers = new HostedTransactionMarkers(vertx, clock, hosts.partitions(), cluster, COMMIT_TIMEOUT_MS);
         this.verification = new RoutedTransactionVerification(cluster, peers);
         TransactionSettings settings = new TransactionSettings(
                 this.config.maxTimeoutMs(),
@@ -62,7 +59,7 @@ final class TransactionCoordination {
                 new TransactionEffects(vertx, cluster, new RoutedTransactionMarkers(cluster, peers), producerIds),
                 COMMIT_TIMEOUT_MS,
                 this.config.loadBufferBytes());
-        this.hosting = new CoordinatorHosting<>(vertx, clock, node.nodeId(), partitions, kind);
+        this.hosting = hosts.of(kind);
         this.service = new HostedTransactionService(hosting.directory(), cluster, producerIds);
     }
 
@@ -80,11 +77,6 @@ final class TransactionCoordination {
         return RoutedTransactionMarkers.serve(peers, markers)
                 .compose(served -> RoutedTransactionVerification.serve(peers, service))
                 .compose(served -> hosting.start(config.coordinatorInstances()));
-    }
-
-    /** Has calls to nodes that are gone end at once. */
-    void follow(Membership membership) {
-        new LostMembers(membership).onLost(peers::memberLost);
     }
 
     Future<Void> stop() {

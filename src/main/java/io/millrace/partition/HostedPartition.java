@@ -249,6 +249,11 @@ public final class HostedPartition {
         return call(caller, PartitionWriter::activeProducers);
     }
 
+    /** The followers of which one leads next; empty when this node does not lead in that term. Answers on {@code caller}. */
+    public Future<Optional<List<Integer>>> possibleSuccessors(Context caller, int leaderEpoch) {
+        return call(caller, writer -> writer.possibleSuccessors(leaderEpoch));
+    }
+
     /** Has what is appended but not on disk flushed at once, because a reader has seen everything before it. */
     public void flushSoon() {
         if (log.config().flushBeforeAck()

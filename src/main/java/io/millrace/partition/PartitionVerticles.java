@@ -2,6 +2,7 @@ package io.millrace.partition;
 
 import io.millrace.cluster.TierKey;
 import io.millrace.common.Clock;
+import io.millrace.common.Refusal;
 import io.millrace.common.TopicId;
 import io.millrace.config.BrokerConfig;
 import io.millrace.metrics.FlushMeter;
@@ -15,6 +16,7 @@ import io.vertx.core.internal.ContextInternal;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -215,6 +217,11 @@ public final class PartitionVerticles {
                     .transform(ended -> flushPool.drain());
             return lastChange;
         });
+    }
+
+    /** See {@link ReplicaPorts#separation}. */
+    public Supplier<Optional<Refusal>> separation() {
+        return ports.separation();
     }
 
     /** Makes the owners look at what was queued with {@link HostedPartition#append}. */

@@ -118,6 +118,12 @@ final class PartitionWriter implements FlushMember {
         return down.isPresent() ? new Outcome.Refused<>(down.get()) : Outcome.done(partitionLog.activeProducers());
     }
 
+    Optional<List<Integer>> possibleSuccessors(int leaderEpoch) {
+        return state.open() && state.leaderEpoch() == leaderEpoch
+                ? Optional.of(state.leader().possibleSuccessors())
+                : Optional.empty();
+    }
+
     boolean deleteRecords(long beforeOffset, int timeoutMs, Promise<Outcome<Long>> answer) {
         Optional<Refusal> mirror = state.notForProducers();
         if (mirror.isPresent()) {

@@ -126,6 +126,14 @@ final class InSyncReplicas {
         return lowest;
     }
 
+    /** The followers that are in sync, or may have been taken in. */
+    List<Integer> counted() {
+        return followers.stream()
+                .map(FollowerProgress::nodeId)
+                .filter(this::counts)
+                .toList();
+    }
+
     private boolean counts(int nodeId) {
         return registration.isr().contains(nodeId)
                 || (proposed != null && contains(proposed.isr(), nodeId))

@@ -6,6 +6,7 @@ import io.millrace.cluster.controller.IsrProposal;
 import io.millrace.common.Invariants;
 import io.millrace.common.Refusal;
 import io.millrace.common.TopicId;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -151,6 +152,11 @@ public final class LeaderState {
      */
     public long lowWatermark(long logStart) {
         return inSync.lowestStart(logStart);
+    }
+
+    /** The followers of which one leads next, unless an election is unclean. */
+    public List<Integer> possibleSuccessors() {
+        return inSync.counted();
     }
 
     /** Every replica has what is before it, also those that are not in sync. */

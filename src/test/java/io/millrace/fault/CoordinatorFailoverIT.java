@@ -84,6 +84,8 @@ class CoordinatorFailoverIT {
             load.awaitCommits(1);
 
             strike(transactions.lateRequests());
+            strike(new DeposedCoordinator(load).ofTransactions());
+            strike(new DeposedCoordinator(load).ofGroup());
             strike(GroupFaults.killCoordinator(moments[random.nextInt(moments.length)]));
             strike(transactions.killAllWhileEnding());
 

@@ -93,6 +93,8 @@ public final class FaultSuite {
             "txn-cut-leader", load -> new TransactionCuts(load).coordinatorFromLeader(SHORT_CUT),
             "txn-cut-group", load -> new TransactionCuts(load).coordinatorFromGroup(SHORT_CUT),
             "txn-cut-program", load -> new TransactionCuts(load).programFromCoordinator(SHORT_CUT),
+            "txn-deposed", load -> new DeposedCoordinator(load).ofTransactions(),
+            "txn-deposed-group", load -> new DeposedCoordinator(load).ofGroup(),
             "txn-clock", load -> new TransactionClockFaults(load).jump(),
             "txn-late", load -> new TransactionFaults(load).lateRequests());
 

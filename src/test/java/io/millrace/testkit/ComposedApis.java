@@ -62,7 +62,8 @@ public final class ComposedApis {
                         metadata,
                         internal,
                         BrokerConfig.defaults().groups().offsetsTopic(),
-                        BrokerConfig.defaults().transactions().stateTopic()),
+                        BrokerConfig.defaults().transactions().stateTopic(),
+                        Optional::empty),
                 new ScriptedGroups(),
                 metadata);
         TransactionApis.addTo(apis, new ScriptedTransactions(), services, (id, owner) -> {});

@@ -67,7 +67,7 @@ final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorRequestD
             return (keyType == GROUP ? lookup.ofGroup(key) : lookup.ofTransaction(key))
                     .map(outcome -> outcome instanceof Outcome.Done<BrokerRegistration> done
                             ? found(context, key, done.value())
-                            : failed(key, ((Outcome.Refused<BrokerRegistration>) outcome).refusal()));
+                            : failed(context, key, ((Outcome.Refused<BrokerRegistration>) outcome).refusal()));
         }
         return Future.succeededFuture(failed(key, Errors.INVALID_REQUEST, message(keyType)));
     }
@@ -82,7 +82,11 @@ final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorRequestD
                 .setPort(address.port());
     }
 
-    private static Coordinator failed(String key, Refusal refusal) {
+    /** A producer asks whom it is connected with, again and again: only the end of that connection sends it to another node. */
+    private static Coordinator failed(RequestContext context, String key, Refusal refusal) {
+        if (refusal.reason() == Refusal.Reason.SEPARATED) {
+            context.closeConnection(refusal.message());
+        }
         return failed(key, ErrorCodes.of(refusal.reason()), refusal.message());
     }
 

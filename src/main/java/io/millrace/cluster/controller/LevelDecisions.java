@@ -33,6 +33,11 @@ public final class LevelDecisions {
                 : List.of();
     }
 
+    /** A change that changes nothing. That it is committed shows that the state it was decided on was the latest. */
+    public static MetadataChange confirm(ClusterState state) {
+        return new LevelRaised(state.level());
+    }
+
     /**
      * Lets changes through that all nodes follow, behind the new level where that is what it takes; refuses others and says who does
      * not follow.

@@ -30,16 +30,23 @@ public final class CoordinatorHosting<E> implements ImageListener {
     private final Clock clock;
     private final int nodeId;
     private final PartitionDirectory partitions;
+    private final TermCheck terms;
     private final CoordinatorKind<E> kind;
     private final CoordinatorDirectory<E> directory = new CoordinatorDirectory<>();
     private final List<Context> workers = new ArrayList<>();
 
     public CoordinatorHosting(
-            Vertx vertx, Clock clock, int nodeId, PartitionDirectory partitions, CoordinatorKind<E> kind) {
+            Vertx vertx,
+            Clock clock,
+            int nodeId,
+            PartitionDirectory partitions,
+            TermCheck terms,
+            CoordinatorKind<E> kind) {
         this.vertx = vertx;
         this.clock = clock;
         this.nodeId = nodeId;
         this.partitions = partitions;
+        this.terms = terms;
         this.kind = kind;
     }
 
@@ -95,7 +102,7 @@ public final class CoordinatorHosting<E> implements ImageListener {
     }
 
     private CoordinatorShard<E> newShard(int partition) {
-        return new CoordinatorShard<>(kind, partition, partitions, vertx, workerOf(partition), clock);
+        return new CoordinatorShard<>(kind, partition, partitions, terms, vertx, workerOf(partition), clock);
     }
 
     private Context workerOf(int partition) {

@@ -12,6 +12,7 @@ import io.millrace.partition.waiting.ExpiryTimer;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -44,6 +45,7 @@ public final class CoordinatorShard<E> {
     private final CoordinatorKind<E> kind;
     private final TopicPartition shard;
     private final PartitionDirectory partitions;
+    private final TermCheck terms;
     private final Vertx vertx;
     private final Context context;
     private final Clock clock;
@@ -63,12 +65,14 @@ public final class CoordinatorShard<E> {
             CoordinatorKind<E> kind,
             int partition,
             PartitionDirectory partitions,
+            TermCheck terms,
             Vertx vertx,
             Context context,
             Clock clock) {
         this.kind = kind;
         this.shard = new TopicPartition(kind.topic(), partition);
         this.partitions = partitions;
+        this.terms = terms;
         this.vertx = vertx;
         this.context = context;
         this.clock = clock;
@@ -84,7 +88,7 @@ public final class CoordinatorShard<E> {
      * refusal when this shard cannot serve.
      */
     public <R> Future<Outcome<R>> submit(Command<R> command) {
-        PendingReply<R> reply = PendingReply.toCaller(vertx);
+        PendingReply<R> reply = PendingReply.toCaller(vertx, command);
         int before = waiting.getAndIncrement();
         if (before >= MAX_WAITING) {
             waiting.decrementAndGet();
@@ -108,8 +112,20 @@ public final class CoordinatorShard<E> {
         if (current != null) {
             current.serve(this::next);
         } else {
-            refuseWaiting(load != null ? ShardRefusals.loading(shard) : ShardRefusals.elsewhere(shard));
+            refuseWaiting(whyNotServing());
         }
+    }
+
+    /** Clients wait where they hear of a load. One that cannot end for want of a majority must send them to look for a successor. */
+    private Refusal whyNotServing() {
+        if (load == null || leadership == null) {
+            return ShardRefusals.elsewhere(shard);
+        }
+        return partitions
+                .find(leadership.topicId(), shard.partition())
+                .flatMap(HostedPartition::separated)
+                .map(separated -> ShardRefusals.unconfirmed(shard, separated))
+                .orElseGet(() -> ShardRefusals.loading(shard));
     }
 
     private @Nullable QueuedCommand<?> next() {
@@ -180,6 +196,11 @@ public final class CoordinatorShard<E> {
                     public void failed(Refusal refusal) {
                         unload(refusal);
                         startLoad(term).beginIn(nextReloadMs());
+                    }
+
+                    @Override
+                    public Future<Optional<Refusal>> doubt(long deadlineNanos) {
+                        return terms.doubt(context, partition, term.leaderEpoch(), deadlineNanos);
                     }
 
                     @Override

@@ -34,7 +34,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Owned by the shard's context. One turn at a time: while its batch is on its way nothing is decided, and what arrives
  * meanwhile shares the next batch. So whenever something is decided, all that was decided before is committed. When a commit
- * fails the machine knows more than the log; it must be dropped and another one loaded.
+ * fails the machine knows more than the log; it must be dropped and another one loaded. A turn that appends nothing
+ * does not show that this node still leads: where that matters, its answers are {@link HeldAnswers held} while the next turns go on.
  */
 final class LoadedShard<E> implements ServingShard {
     private static final Logger LOGGER = LoggerFactory.getLogger(LoadedShard.class);
@@ -50,6 +51,7 @@ final class LoadedShard<E> implements ServingShard {
     private final Clock clock;
     private final Events events;
     private final ShardTimers timers = new ShardTimers();
+    private final HeldAnswers held = new HeldAnswers(this::checkTerm, this::releaseUnless);
 
     /** Everybody the machine has heard of and not answered, or whose answer waits for its commit. */
     private final Set<PendingReply<?>> open = Collections.newSetFromMap(new IdentityHashMap<>());
@@ -67,6 +69,9 @@ final class LoadedShard<E> implements ServingShard {
 
         /** The machine is not what the log says any more. */
         void failed(Refusal refusal);
+
+        /** Why it is not sure that this node still leads, see {@link TermCheck}. */
+        Future<Optional<Refusal>> doubt(long deadlineNanos);
 
         /** An effect has something to tell. */
         <R> Future<Outcome<R>> submit(Command<R> command);
@@ -165,15 +170,18 @@ final class LoadedShard<E> implements ServingShard {
         Optional<ByteBuffer> batch = turn.nextBatches();
         committing = batch.isPresent();
         if (batch.isEmpty()) {
-            turn.answers().forEach(this::release);
+            answer(turn);
             turn.effects().forEach(effect -> kind.effects().begin(effect, this));
             events.turnOver();
             return;
         }
-        long deadlineNanos = clock.nowNanos() + kind.commitTimeoutMs() * 1_000_000L;
         partition
-                .appendOfCoordinator(context, batch.get(), leaderEpoch, deadlineNanos)
+                .appendOfCoordinator(context, batch.get(), leaderEpoch, deadlineNanos())
                 .onComplete(appended -> onAppended(turn, appended));
+    }
+
+    private long deadlineNanos() {
+        return clock.nowNanos() + kind.commitTimeoutMs() * 1_000_000L;
     }
 
     private void onAppended(ShardTurn<E> turn, AsyncResult<AppendOutcome> appended) {
@@ -200,6 +208,30 @@ final class LoadedShard<E> implements ServingShard {
             endOffset = done.end().offset();
         }
         commit(turn);
+    }
+
+    private void answer(ShardTurn<E> turn) {
+        for (Answer<?> answer : turn.answers()) {
+            if (turn.hasEvents() || !((PendingReply<?>) answer.to()).needsLatest()) {
+                release(answer);
+            } else {
+                held.add(answer);
+            }
+        }
+        held.check();
+    }
+
+    private Future<Optional<Refusal>> checkTerm() {
+        return events.doubt(deadlineNanos());
+    }
+
+    private <R> void releaseUnless(Answer<R> answer, Optional<Refusal> doubt) {
+        if (doubt.isEmpty()) {
+            release(answer);
+        } else {
+            Refusal refusal = ShardRefusals.unconfirmed(partition.topicPartition(), doubt.get());
+            release(new Answer<>(answer.to(), new Outcome.Refused<>(refusal)));
+        }
     }
 
     private <R> void release(Answer<R> answer) {

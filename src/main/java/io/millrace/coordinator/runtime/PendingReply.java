@@ -2,6 +2,7 @@ package io.millrace.coordinator.runtime;
 
 import io.millrace.common.Outcome;
 import io.millrace.common.Refusal;
+import io.millrace.coordinator.Command;
 import io.millrace.coordinator.ReplyToken;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -14,14 +15,21 @@ import io.vertx.core.internal.ContextInternal;
  */
 final class PendingReply<R> implements ReplyToken<R> {
     private final Promise<Outcome<R>> promise;
+    private final boolean needsLatest;
 
-    private PendingReply(Promise<Outcome<R>> promise) {
+    private PendingReply(Promise<Outcome<R>> promise, boolean needsLatest) {
         this.promise = promise;
+        this.needsLatest = needsLatest;
     }
 
     /** A reply to the context this is called on. */
-    static <R> PendingReply<R> toCaller(Vertx vertx) {
-        return new PendingReply<>(((ContextInternal) vertx.getOrCreateContext()).promise());
+    static <R> PendingReply<R> toCaller(Vertx vertx, Command<R> command) {
+        return new PendingReply<>(((ContextInternal) vertx.getOrCreateContext()).promise(), command.needsLatest());
+    }
+
+    /** See {@link Command#needsLatest}. */
+    boolean needsLatest() {
+        return needsLatest;
     }
 
     Future<Outcome<R>> future() {

@@ -29,6 +29,12 @@ final class ShardRefusals {
                 "The coordinator of " + shard + " failed on this request: report the stack trace in the node's log");
     }
 
+    static Refusal unconfirmed(TopicPartition shard, Refusal doubt) {
+        return new Refusal(
+                Reason.NOT_COORDINATOR,
+                "Another node may lead " + shard + " by now, ask for the coordinator again: " + doubt.message());
+    }
+
     /** Why a decision does not hold whose events could not be committed. */
     static Refusal notCommitted(TopicPartition shard, Refusal append) {
         Reason reason = switch (append.reason()) {

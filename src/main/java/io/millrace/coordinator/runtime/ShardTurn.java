@@ -101,6 +101,11 @@ final class ShardTurn<E> {
         return decisions;
     }
 
+    /** Whether anything is appended for them; known once {@link #nextBatches} was asked. */
+    boolean hasEvents() {
+        return finishedBytes > 0;
+    }
+
     /** Whether one more usual decision fits. */
     boolean hasRoom() {
         return finishedBytes + current.sizeBytes() < maxBatchBytes / 2;

@@ -10,6 +10,12 @@ public sealed interface ShareCommand extends Command<ShareState> {
 
     ShareKey key();
 
+    /** A leader that begins with an outdated state delivers again what is settled. */
+    @Override
+    default boolean needsLatest() {
+        return true;
+    }
+
     /** Begins where the group's policy says, unless it has begun ({@link ShareState#UNSET}), or begins anew at an offset. */
     record Initialize(ShareKey key, int stateEpoch, long startOffset) implements ShareCommand {}
 

@@ -31,6 +31,12 @@ public record AddPartitions(
         }
     }
 
+    /** Records must not be let into a transaction that has ended elsewhere. */
+    @Override
+    public boolean needsLatest() {
+        return true;
+    }
+
     @Override
     public void decideOn(TransactionDecisions decisions, ReplyToken<Reply> replyTo, Turn<TransactionEvent> turn) {
         decisions.add(this, replyTo, turn);

@@ -26,6 +26,12 @@ public record EndTransaction(
         record FreshProducerIdWanted() implements Reply {}
     }
 
+    /** An outdated epoch would fence a producer that is the latest. */
+    @Override
+    public boolean needsLatest() {
+        return true;
+    }
+
     @Override
     public void decideOn(TransactionDecisions decisions, ReplyToken<Reply> replyTo, Turn<TransactionEvent> turn) {
         decisions.end(this, replyTo, turn);

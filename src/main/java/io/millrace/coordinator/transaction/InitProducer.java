@@ -16,6 +16,12 @@ public record InitProducer(
     /** The identity to use from now on. Immutable. */
     public record Reply(ProducerIdentity producer) {}
 
+    /** An outdated epoch would fence a producer that is the latest. */
+    @Override
+    public boolean needsLatest() {
+        return true;
+    }
+
     @Override
     public void decideOn(TransactionDecisions decisions, ReplyToken<Reply> replyTo, Turn<TransactionEvent> turn) {
         decisions.init(this, replyTo, turn);

@@ -3,13 +3,16 @@ package io.millrace.service.metadata;
 import io.millrace.cluster.BrokerRegistration;
 import io.millrace.cluster.ClusterView;
 import io.millrace.cluster.InternalTopics;
+import io.millrace.cluster.PartitionRegistration;
 import io.millrace.cluster.TopicRegistration;
 import io.millrace.common.Outcome;
+import io.millrace.common.Refusal;
 import io.millrace.common.Refusal.Reason;
 import io.millrace.config.GroupConfig.InternalTopic;
 import io.millrace.coordinator.runtime.ShardHash;
 import io.vertx.core.Future;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Finds the node that coordinates a group or a transactional id: the leader of the partition of the internal topic that holds
@@ -20,12 +23,16 @@ public final class CoordinatorLookup {
     private final InternalTopicService topics;
     private final InternalTopic offsetsTopic;
     private final InternalTopic transactionTopic;
+    private final Supplier<Optional<Refusal>> separation;
 
+    /** With {@code separation}, why this node may not know who leads, being cut off from the majority. */
     public CoordinatorLookup(
             ClusterView cluster,
             InternalTopicService topics,
             InternalTopic offsetsTopic,
-            InternalTopic transactionTopic) {
+            InternalTopic transactionTopic,
+            Supplier<Optional<Refusal>> separation) {
+        this.separation = separation;
         this.cluster = cluster;
         this.topics = topics;
         this.offsetsTopic = offsetsTopic;
@@ -37,9 +44,27 @@ public final class CoordinatorLookup {
         return find(InternalTopics.CONSUMER_OFFSETS, offsetsTopic, groupId);
     }
 
-    /** The node that coordinates a transactional id; refused with COORDINATOR_NOT_AVAILABLE where there is none now. */
+    /**
+     * The node that coordinates a transactional id; refused with COORDINATOR_NOT_AVAILABLE where there is none now, and with SEPARATED
+     * where it may have a successor of which this node cannot hear.
+     */
     public Future<Outcome<BrokerRegistration>> ofTransaction(String transactionalId) {
-        return find(InternalTopics.TRANSACTION_STATE, transactionTopic, transactionalId);
+        Optional<Refusal> doubt = separation.get().filter(separated -> canChangeHands(transactionalId));
+        return doubt.isPresent()
+                ? Future.succeededFuture(new Outcome.Refused<>(doubt.get()))
+                : find(InternalTopics.TRANSACTION_STATE, transactionTopic, transactionalId);
+    }
+
+    private boolean canChangeHands(String transactionalId) {
+        return cluster.image()
+                .topic(InternalTopics.TRANSACTION_STATE)
+                .filter(topic -> shardOf(topic, transactionalId).isr().size() > 1)
+                .isPresent();
+    }
+
+    private static PartitionRegistration shardOf(TopicRegistration topic, String key) {
+        return topic.partitions()
+                .get(ShardHash.partitionOf(key, topic.partitions().size()));
     }
 
     /** As {@link #ofGroup}, but creates nothing: before the first group of all there is none to be found. */
@@ -73,13 +98,12 @@ public final class CoordinatorLookup {
     }
 
     private Outcome<BrokerRegistration> leader(TopicRegistration topic, String key) {
-        int partition = ShardHash.partitionOf(key, topic.partitions().size());
-        int leader = topic.partitions().get(partition).leader();
-        return Optional.ofNullable(cluster.image().brokers().get(leader))
+        PartitionRegistration shard = shardOf(topic, key);
+        return Optional.ofNullable(cluster.image().brokers().get(shard.leader()))
                 .<Outcome<BrokerRegistration>>map(Outcome::done)
                 .orElseGet(() -> Outcome.refused(
                         Reason.COORDINATOR_NOT_AVAILABLE,
-                        topic.name() + "-" + partition + ", which holds '" + key
+                        topic.name() + "-" + shard.partition() + ", which holds '" + key
                                 + "', has no leader: try again shortly."));
     }
 }

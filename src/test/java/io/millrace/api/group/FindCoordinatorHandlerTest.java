@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.millrace.cluster.MetadataChange.PartitionChanged;
 import io.millrace.cluster.PartitionRegistration;
 import io.millrace.cluster.TopicRegistration;
+import io.millrace.common.Refusal;
 import io.millrace.config.BrokerConfig;
 import io.millrace.coordinator.runtime.ShardHash;
 import io.millrace.service.metadata.CoordinatorLookup;
@@ -12,6 +13,7 @@ import io.millrace.service.metadata.InternalTopicService;
 import io.millrace.testkit.FakeMetadata;
 import io.millrace.testkit.FakeRequestContext;
 import java.util.List;
+import java.util.Optional;
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
 import org.apache.kafka.common.message.FindCoordinatorResponseData;
 import org.apache.kafka.common.message.FindCoordinatorResponseData.Coordinator;
@@ -25,6 +27,7 @@ class FindCoordinatorHandlerTest {
 
     private final BrokerConfig config = BrokerConfig.defaults();
     private final FakeMetadata metadata = new FakeMetadata(config);
+    private Optional<Refusal> separation = Optional.empty();
     private int nodeCount = 1;
 
     @Test
@@ -104,14 +107,36 @@ class FindCoordinatorHandlerTest {
         assertThat(metadata.image().topic(OFFSETS)).isEmpty();
     }
 
+    @Test
+    void aNodeThatIsCutOffSendsProducersAwayWhereAnotherMayHaveTakenOver() {
+        FindCoordinatorRequestData orders =
+                new FindCoordinatorRequestData().setKeyType((byte) 1).setKey("orders");
+        ask(3, orders);
+        separation = Optional.of(new Refusal(Refusal.Reason.SEPARATED, "this node sees 1 of 3 nodes"));
+        FakeRequestContext context = new FakeRequestContext(3);
+        assertThat(ask(context, orders).nodeId()).as("the only replica").isEqualTo(1);
+        assertThat(context.closeReason()).isEmpty();
+
+        TopicRegistration topic = metadata.image().topic("__transaction_state").orElseThrow();
+        int shard = ShardHash.partitionOf("orders", topic.partitions().size());
+        metadata.apply(new PartitionChanged(
+                topic.id(), new PartitionRegistration(shard, 1, 0, 1, List.of(1, 2), List.of(1, 2))));
+        ask(context, orders);
+
+        assertThat(context.closeReason()).contains("this node sees 1 of 3 nodes");
+    }
+
     private FindCoordinatorResponseData ask(int version, FindCoordinatorRequestData request) {
+        return ask(new FakeRequestContext(version), request);
+    }
+
+    private FindCoordinatorResponseData ask(FakeRequestContext context, FindCoordinatorRequestData request) {
         CoordinatorLookup lookup = new CoordinatorLookup(
                 metadata,
                 new InternalTopicService(metadata, metadata.topics(), nodeCount),
                 config.groups().offsetsTopic(),
-                config.transactions().stateTopic());
-        return new FindCoordinatorHandler(lookup)
-                .handle(new FakeRequestContext(version), request)
-                .result();
+                config.transactions().stateTopic(),
+                () -> separation);
+        return new FindCoordinatorHandler(lookup).handle(context, request).result();
     }
 }

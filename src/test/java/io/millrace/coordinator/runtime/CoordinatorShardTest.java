@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.millrace.cluster.ClusterImage;
 import io.millrace.cluster.ClusterState;
 import io.millrace.common.Outcome;
+import io.millrace.common.Refusal;
 import io.millrace.common.Refusal.Reason;
 import io.millrace.common.SystemClock;
 import io.millrace.common.TopicId;
@@ -20,6 +21,7 @@ import io.millrace.coordinator.runtime.Counters.Counted;
 import io.millrace.coordinator.runtime.Counters.Fail;
 import io.millrace.coordinator.runtime.Counters.Read;
 import io.millrace.coordinator.runtime.Counters.ReadLater;
+import io.millrace.coordinator.runtime.Counters.ReadLatest;
 import io.millrace.partition.HostedPartition;
 import io.millrace.record.ControlRecord;
 import io.millrace.record.RecordBatch;
@@ -29,15 +31,19 @@ import io.millrace.storage.AppendOutcome;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.GatedDisk;
 import io.millrace.testkit.HostedNode;
+import io.vertx.core.Context;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -52,6 +58,7 @@ class CoordinatorShardTest {
     private final GatedDisk disk = new GatedDisk();
     private final Queue<Effect> announced = new ConcurrentLinkedQueue<>();
     private final Queue<ServingShard> announcers = new ConcurrentLinkedQueue<>();
+    private final Queue<Consumer<Optional<Refusal>>> termChecks = new ConcurrentLinkedQueue<>();
     private Path dir;
     private HostedNode node;
     private TopicId topicId;
@@ -68,12 +75,23 @@ class CoordinatorShardTest {
         announced.add(announcement);
     }
 
+    private Future<Optional<Refusal>> checkTerm(Context caller, HostedPartition partition, int epoch, long deadline) {
+        Promise<Optional<Refusal>> doubt = Promise.promise();
+        termChecks.add(found -> caller.runOnContext(ignored -> doubt.complete(found)));
+        return doubt.future();
+    }
+
+    private Consumer<Optional<Refusal>> nextTermCheck() {
+        Await.until("the term is checked", () -> !termChecks.isEmpty());
+        return termChecks.remove();
+    }
+
     private void startNode(int leaderEpoch) throws IOException {
         node = new HostedNode(dir, 1, disk);
         topicId = node.register(TOPIC, new TopicId(5, 5), 2, leaderEpoch, Map.of());
         CoordinatorKind<Counted> kind =
                 new CoordinatorKind<>(TOPIC, Counters::new, new Counters.Codec(), this::announce, 10_000, SLICE_BYTES);
-        hosting = new CoordinatorHosting<>(node.vertx, SystemClock.INSTANCE, 1, node.directory, kind);
+        hosting = new CoordinatorHosting<>(node.vertx, SystemClock.INSTANCE, 1, node.directory, this::checkTerm, kind);
         await(hosting.start(2));
         await(hosting.onImage(EMPTY, node.publishedImage()));
     }
@@ -99,6 +117,47 @@ class CoordinatorShardTest {
         assertThat(value(await(added))).isEqualTo(3);
         assertThat(value(await(read))).isEqualTo(3);
         assertThat(answeredBefore).isFalse();
+    }
+
+    @Test
+    void holdsWhatMustBeLatestUntilTheTermIsConfirmedAndServesOthersMeanwhile() {
+        value(await(submit(new Add("a", 3))));
+        Future<Outcome<Long>> latest = submit(new ReadLatest("a"));
+        Consumer<Optional<Refusal>> check = nextTermCheck();
+
+        assertThat(value(await(submit(new Read("a"))))).isEqualTo(3);
+        assertThat(latest.isComplete()).isFalse();
+
+        check.accept(Optional.empty());
+        assertThat(value(await(latest))).isEqualTo(3);
+    }
+
+    @Test
+    void aCheckSaysNothingOfWhatWasAskedAfterItBegan() {
+        Future<Outcome<Long>> first = submit(new ReadLatest("a"));
+        Consumer<Optional<Refusal>> check = nextTermCheck();
+        Future<Outcome<Long>> second = submit(new ReadLatest("a"));
+        value(await(submit(new Read("a"))));
+
+        check.accept(Optional.empty());
+        nextTermCheck().accept(Optional.of(new Refusal(Reason.NOT_LEADER, "leader epoch 0 is over")));
+
+        assertThat(value(await(first))).isZero();
+        assertThat(reason(await(second))).isEqualTo(Reason.NOT_COORDINATOR);
+    }
+
+    @Test
+    void aCommitConfirmsTheTermForAllOfItsTurn() {
+        disk.holdForces();
+        Future<Outcome<Long>> before = submit(new Add("a", 3));
+        disk.awaitHeldForce();
+        Future<Outcome<Long>> latest = submit(new ReadLatest("a"));
+        Future<Outcome<Long>> beside = submit(new Add("b", 1));
+        disk.letForcesThrough();
+
+        await(Future.all(before, beside));
+        assertThat(value(await(latest))).isEqualTo(3);
+        assertThat(termChecks).isEmpty();
     }
 
     @Test

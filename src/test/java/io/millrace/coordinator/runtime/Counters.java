@@ -34,6 +34,14 @@ final class Counters implements Coordinator<Counters.Counted> {
 
     record Read(String name) implements Command<Long> {}
 
+    /** As {@link Read}, where an outdated total would do harm. */
+    record ReadLatest(String name) implements Command<Long> {
+        @Override
+        public boolean needsLatest() {
+            return true;
+        }
+    }
+
     /** Is answered with the total after a while. */
     record ReadLater(String name, long delayMs) implements Command<Long> {}
 
@@ -65,6 +73,8 @@ final class Counters implements Coordinator<Counters.Counted> {
             parked.put(later.name(), reply);
             turn.schedule(new Later(later.name()), later.delayMs());
         } else if (command instanceof Read read) {
+            turn.answer(reply, total(read.name()));
+        } else if (command instanceof ReadLatest read) {
             turn.answer(reply, total(read.name()));
         } else {
             throw new IllegalStateException("made by a test");

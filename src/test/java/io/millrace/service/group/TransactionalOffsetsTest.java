@@ -81,7 +81,13 @@ class TransactionalOffsetsTest {
                 new OffsetTransactionEffects(node.transactions),
                 10_000,
                 4_096);
-        hosting = new CoordinatorHosting<>(node.vertx, SystemClock.INSTANCE, 1, node.directory, kind);
+        hosting = new CoordinatorHosting<>(
+                node.vertx,
+                SystemClock.INSTANCE,
+                1,
+                node.directory,
+                (caller, partition, epoch, deadline) -> Future.succeededFuture(Optional.empty()),
+                kind);
         await(hosting.start(1));
         await(hosting.onImage(EMPTY, node.publishedImage()));
         markers = new GroupTransactionMarkers(node.markers(), hosting.directory());

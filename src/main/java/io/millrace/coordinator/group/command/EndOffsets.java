@@ -17,6 +17,12 @@ public record EndOffsets(long producerId, short producerEpoch, int coordinatorEp
     /** It is known here. */
     public record Reply() {}
 
+    /** That nothing of the transaction is pending here must not be taken for its end where something is. */
+    @Override
+    public boolean needsLatest() {
+        return true;
+    }
+
     @Override
     public void decideOn(GroupDecisions decisions, ReplyToken<Reply> replyTo, Turn<GroupEvent> turn) {
         decisions.endOffsets(this, replyTo, turn);

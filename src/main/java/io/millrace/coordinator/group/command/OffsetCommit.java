@@ -62,6 +62,12 @@ public record OffsetCommit(
     /** What became of one; no refusal means that it is kept. */
     public record StoredPosition(TopicPartition partition, Optional<Refusal> refusal) {}
 
+    /** A refusal for the state of a transaction is the end of its producer. */
+    @Override
+    public boolean needsLatest() {
+        return true;
+    }
+
     @Override
     public void decideOn(GroupDecisions decisions, ReplyToken<Reply> replyTo, Turn<GroupEvent> turn) {
         decisions.commit(this, replyTo, turn);

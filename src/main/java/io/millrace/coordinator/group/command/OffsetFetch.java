@@ -41,6 +41,12 @@ public record OffsetFetch(
     public record FetchedPosition(
             TopicPartition partition, long offset, int leaderEpoch, String metadata, Optional<Refusal> refusal) {}
 
+    /** A program that goes back to an outdated position does again what it has committed. */
+    @Override
+    public boolean needsLatest() {
+        return true;
+    }
+
     @Override
     public void decideOn(GroupDecisions decisions, ReplyToken<Reply> replyTo, Turn<GroupEvent> turn) {
         decisions.fetch(this, replyTo, turn);

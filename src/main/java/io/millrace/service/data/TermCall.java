@@ -1,0 +1,45 @@
+package io.millrace.service.data;
+
+import io.millrace.common.TopicId;
+import io.millrace.peer.PeerCodec;
+import io.millrace.peer.PeerRequest;
+import java.io.DataInput;
+import java.io.DataOutput;
+import java.io.IOException;
+
+/** A leader's question to a replica whether it follows in a term, as bytes. Stateless. */
+final class TermCall {
+    static final PeerRequest<Term, Boolean> KIND = new PeerRequest<>("term", 1, new TermCodec(), new FollowsCodec());
+
+    private TermCall() {}
+
+    /** A term of leadership over a partition. Immutable. */
+    record Term(TopicId topicId, int partition, int leaderEpoch) {}
+
+    private static final class TermCodec implements PeerCodec<Term> {
+        @Override
+        public void write(DataOutput out, Term term) throws IOException {
+            out.writeLong(term.topicId().mostSignificantBits());
+            out.writeLong(term.topicId().leastSignificantBits());
+            out.writeInt(term.partition());
+            out.writeInt(term.leaderEpoch());
+        }
+
+        @Override
+        public Term read(DataInput in) throws IOException {
+            return new Term(new TopicId(in.readLong(), in.readLong()), in.readInt(), in.readInt());
+        }
+    }
+
+    private static final class FollowsCodec implements PeerCodec<Boolean> {
+        @Override
+        public void write(DataOutput out, Boolean follows) throws IOException {
+            out.writeBoolean(follows);
+        }
+
+        @Override
+        public Boolean read(DataInput in) throws IOException {
+            return in.readBoolean();
+        }
+    }
+}

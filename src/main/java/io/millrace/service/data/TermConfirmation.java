@@ -1,0 +1,133 @@
+package io.millrace.service.data;
+
+import io.millrace.cluster.ChangeKind;
+import io.millrace.cluster.ClusterState;
+import io.millrace.cluster.ClusterView;
+import io.millrace.cluster.controller.Decision;
+import io.millrace.cluster.controller.LevelDecisions;
+import io.millrace.cluster.runtime.MetadataCommands;
+import io.millrace.common.Clock;
+import io.millrace.common.Outcome;
+import io.millrace.common.Refusal;
+import io.millrace.common.Refusal.Reason;
+import io.millrace.coordinator.runtime.TermCheck;
+import io.millrace.partition.HostedPartition;
+import io.millrace.partition.PartitionDirectory;
+import io.millrace.peer.PeerCalls;
+import io.millrace.service.data.TermCall.Term;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Confirms a term without trusting a clock, in one of two ways.
+ *
+ * <ol>
+ *   <li>Every follower that may be in sync says that it follows in the term. The next leader is one of them, and stops following before
+ *       it leads. This is the rule, and touches no disk.
+ *   <li>Where one is silent or behind, a change of nothing is committed to metadata in which the term goes on. To wait for that follower
+ *       would be in vain: only a write takes it out of the in-sync set, and none may come.
+ * </ol>
+ *
+ * <p>Thread-safe because it has no mutable state.
+ */
+public final class TermConfirmation implements TermCheck {
+    private static final long FOLLOWERS_PATIENCE_MS = 500;
+
+    private final Clock clock;
+    private final ClusterView cluster;
+    private final MetadataCommands metadata;
+    private final PartitionDirectory partitions;
+    private final PeerCalls peers;
+
+    public TermConfirmation(
+            Clock clock,
+            ClusterView cluster,
+            MetadataCommands metadata,
+            PartitionDirectory partitions,
+            PeerCalls peers) {
+        this.clock = clock;
+        this.cluster = cluster;
+        this.metadata = metadata;
+        this.partitions = partitions;
+        this.peers = peers;
+    }
+
+    /** Answers leaders from now on. */
+    public Future<Void> serve() {
+        return peers.serve(TermCall.KIND, term -> Future.succeededFuture(Outcome.done(follows(term))));
+    }
+
+    private boolean follows(Term term) {
+        return partitions
+                .find(term.topicId(), term.partition())
+                .map(HostedPartition::followerPosition)
+                .filter(position -> position.following() && position.point().leaderEpoch() == term.leaderEpoch())
+                .isPresent();
+    }
+
+    @Override
+    public Future<Optional<Refusal>> doubt(
+            Context caller, HostedPartition partition, int leaderEpoch, long deadlineNanos) {
+        if (!areAsked() && partition.separated().isEmpty()) {
+            return Future.succeededFuture(Optional.empty());
+        }
+        Term term = new Term(partition.topicId(), partition.topicPartition().partition(), leaderEpoch);
+        return partition
+                .possibleSuccessors(caller, leaderEpoch)
+                .compose(successors -> successors.isEmpty()
+                        ? Future.succeededFuture(over(term))
+                        : confirm(partition, term, successors.get(), deadlineNanos))
+                .otherwise(failed -> doubt("the term could not be confirmed: " + failed.getMessage()));
+    }
+
+    /** Not by a node that runs alone, and not while some are of a version that does not answer. */
+    private boolean areAsked() {
+        return cluster.level() >= ChangeKind.TERM_CHECKS.number();
+    }
+
+    private Future<Optional<Refusal>> confirm(
+            HostedPartition partition, Term term, List<Integer> successors, long deadlineNanos) {
+        Optional<Refusal> separated = successors.isEmpty() ? Optional.empty() : partition.separated();
+        if (separated.isPresent() || !areAsked()) {
+            return Future.succeededFuture(separated);
+        }
+        List<Future<Outcome<Boolean>>> asked = successors.stream()
+                .map(follower -> peers.call(follower, TermCall.KIND, term, FOLLOWERS_PATIENCE_MS))
+                .toList();
+        return Future.all(asked)
+                .compose(all -> all.list().stream().allMatch(Outcome.done(true)::equals)
+                        ? Future.succeededFuture(Optional.empty())
+                        : confirmByMetadata(term, deadlineNanos));
+    }
+
+    private Future<Optional<Refusal>> confirmByMetadata(Term term, long deadlineNanos) {
+        long leftMs = Math.max(1, TimeUnit.NANOSECONDS.toMillis(deadlineNanos - clock.nowNanos()));
+        return metadata.submit(state -> decide(state, term))
+                .timeout(leftMs, TimeUnit.MILLISECONDS)
+                .map(outcome -> outcome instanceof Outcome.Refused<Optional<Refusal>> refused
+                        ? Optional.of(refused.refusal())
+                        : ((Outcome.Done<Optional<Refusal>>) outcome).value());
+    }
+
+    private static Decision<Optional<Refusal>> decide(ClusterState state, Term term) {
+        boolean goesOn = state.image()
+                .topic(term.topicId())
+                .flatMap(topic -> topic.partition(term.partition()))
+                .filter(partition -> partition.leaderEpoch() == term.leaderEpoch())
+                .isPresent();
+        return goesOn
+                ? new Decision<>(List.of(LevelDecisions.confirm(state)), Optional.empty())
+                : new Decision<>(List.of(), over(term));
+    }
+
+    private static Optional<Refusal> over(Term term) {
+        return doubt("leader epoch " + term.leaderEpoch() + " is over");
+    }
+
+    private static Optional<Refusal> doubt(String why) {
+        return Optional.of(new Refusal(Reason.NOT_LEADER, why));
+    }
+}
