@@ -2,6 +2,7 @@ package io.millrace.storage;
 
 import io.millrace.common.FileReasons;
 import io.millrace.common.TopicPartition;
+import io.millrace.common.file.FileReplacement;
 import io.millrace.record.TornEnd;
 import io.millrace.storage.segment.SegmentFile;
 import java.io.IOException;
@@ -9,6 +10,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Objects;
 import java.util.OptionalInt;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -60,8 +62,8 @@ final class CutRecords {
     }
 
     private static void copy(SegmentFile records, int from, Path to) throws IOException {
-        try (FileChannel copy = FileChannel.open(
-                to, StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING)) {
+        try (FileChannel copy = records.opener()
+                .open(to, StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING)) {
             ByteBuffer piece = ByteBuffer.allocate(PIECE_BYTES);
             for (int at = from; at < records.sizeBytes(); at += piece.limit()) {
                 records.readFully(piece.clear().limit(Math.min(PIECE_BYTES, records.sizeBytes() - at)), at);
@@ -72,5 +74,7 @@ final class CutRecords {
             }
             copy.force(true);
         }
+        FileReplacement.force(
+                Objects.requireNonNull(to.getParent())); // Before the records are cut off where they were.
     }
 }

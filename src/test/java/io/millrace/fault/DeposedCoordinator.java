@@ -47,7 +47,7 @@ final class DeposedCoordinator {
             }
             steps.pass();
             load.at(Step.ABORTING, () -> {}); // The consumer knows the coordinator from here on.
-            Errors said = whileCutOff(nodeId, () -> askForPositions(deposed));
+            Errors said = whileCutOff(nodeId, Step.BEGUN, () -> askForPositions(deposed));
             assertThat(said).as("what a deposed coordinator says of positions").isEqualTo(Errors.NOT_COORDINATOR);
             return steps::pass;
         });
@@ -56,16 +56,16 @@ final class DeposedCoordinator {
     /** The coordinator of the transactions, which is left with a decision that it can neither commit nor forget. */
     Fault ofTransactions() {
         return new Fault("deposed transaction coordinator", Duration.ZERO, SILENCE_MAX, (cluster, random) -> {
-            whileCutOff(parts.nodeOf(Part.COORDINATOR, random), () -> Errors.NONE);
+            whileCutOff(parts.nodeOf(Part.COORDINATOR, random), Step.OFFSETS_SENT, () -> Errors.NONE);
             return steps::pass;
         });
     }
 
     /** Transactions must go on although the cut lasts. */
-    private Errors whileCutOff(int nodeId, Supplier<Errors> question) throws Exception {
+    private Errors whileCutOff(int nodeId, Step from, Supplier<Errors> question) throws Exception {
         Remedy[] mend = {() -> {}};
         try {
-            load.at(Step.OFFSETS_SENT, () -> mend[0] = NetworkFaults.isolate(load.cluster(), nodeId));
+            load.at(from, () -> mend[0] = NetworkFaults.isolate(load.cluster(), nodeId));
             steps.pass();
             load.at(Step.ABORTING, () -> {});
             steps.pass();

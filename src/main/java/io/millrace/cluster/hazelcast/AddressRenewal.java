@@ -34,7 +34,7 @@ final class AddressRenewal {
 
     /** Looks at such intervals from now on, until Vert.x ends. */
     void start(long intervalMs) {
-        vertx.setPeriodic(intervalMs, ignored -> look());
+        vertx.setPeriodic(intervalMs, ignored -> renew(false));
     }
 
     /** The membership has changed. Any thread. */
@@ -44,10 +44,6 @@ final class AddressRenewal {
                 vertx.setTimer(afterMs, ignored -> renew(true));
             }
         }
-    }
-
-    private void look() {
-        renew(false);
     }
 
     /**
