@@ -4,7 +4,7 @@ import io.millrace.cluster.runtime.ControllerVerticle;
 import io.millrace.node.member.LostMembers;
 import io.millrace.partition.PartitionDirectory;
 import io.millrace.peer.EventBusPeerCalls;
-import io.millrace.service.data.TermConfirmation;
+import io.millrace.service.term.TermConfirmation;
 import io.millrace.service.transaction.BlockProducerIds;
 import io.millrace.service.transaction.TransactionMarkers;
 

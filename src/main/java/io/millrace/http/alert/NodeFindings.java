@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.SortedMap;
 import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -151,7 +152,7 @@ public final class NodeFindings {
 
     /** Where other replicas are in sync it is mended before it is old enough for an alert. */
     private Optional<JsonObject> ofDamage() {
-        var damaged = replicas.damaged();
+        SortedMap<String, String> damaged = replicas.damaged();
         if (damaged.isEmpty()) {
             return Optional.empty();
         }
@@ -159,13 +160,9 @@ public final class NodeFindings {
         return Optional.of(Alerts.of(
                 "damaged_records",
                 Alerts.CRITICAL,
-                "Broker %d has damaged records in %s. In %s %s. %s"
+                "Broker %d has damaged records in %s. In %s %s"
                         .formatted(
-                                nodeId,
-                                Alerts.some(List.copyOf(damaged.keySet())),
-                                first.getKey(),
-                                first.getValue().sentence(),
-                                first.getValue().advice())));
+                                nodeId, Alerts.some(List.copyOf(damaged.keySet())), first.getKey(), first.getValue())));
     }
 
     private Optional<JsonObject> ofDisk(LogDirFacts directory, int index) {

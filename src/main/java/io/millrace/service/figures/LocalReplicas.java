@@ -11,7 +11,6 @@ import io.millrace.partition.HostedPartition;
 import io.millrace.partition.PartitionDirectory;
 import io.millrace.partition.waiting.BlockingPool;
 import io.millrace.partition.waiting.PartitionSnapshot;
-import io.millrace.storage.Damage;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -69,14 +68,15 @@ public final class LocalReplicas {
                 .toList();
     }
 
-    /** What is known to be damaged here, by the names of partitions. */
-    public SortedMap<String, Damage> damaged() {
-        SortedMap<String, Damage> found = new TreeMap<>();
+    /** What is known to be damaged here and what to do about it, as sentences, by the names of partitions. */
+    public SortedMap<String, String> damaged() {
+        SortedMap<String, String> found = new TreeMap<>();
         for (HostedPartition hosted : directory.all()) {
             hosted.log()
                     .damage()
                     .first()
-                    .ifPresent(damage -> found.put(hosted.topicPartition().toString(), damage));
+                    .ifPresent(damage ->
+                            found.put(hosted.topicPartition().toString(), damage.sentence() + ". " + damage.advice()));
         }
         return found;
     }

@@ -1,4 +1,4 @@
-package io.millrace.service.data;
+package io.millrace.service.term;
 
 import io.millrace.cluster.ChangeKind;
 import io.millrace.cluster.ClusterState;
@@ -14,7 +14,7 @@ import io.millrace.coordinator.runtime.TermCheck;
 import io.millrace.partition.HostedPartition;
 import io.millrace.partition.PartitionDirectory;
 import io.millrace.peer.PeerCalls;
-import io.millrace.service.data.TermCall.Term;
+import io.millrace.service.term.TermCall.Term;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.millrace.service.data;
+package io.millrace.service.term;
 
 import io.millrace.common.TopicId;
 import io.millrace.peer.PeerCodec;

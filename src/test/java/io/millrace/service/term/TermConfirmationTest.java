@@ -1,4 +1,4 @@
-package io.millrace.service.data;
+package io.millrace.service.term;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
