@@ -1,8 +1,7 @@
 package io.millrace.node;
 
 import io.millrace.cluster.ClusterView;
-import io.millrace.cluster.EffectiveConfigs;
-import io.millrace.cluster.TopicRegistration;
+import io.millrace.cluster.MinInsyncReplicas;
 import io.millrace.metrics.Exposition;
 import io.millrace.metrics.FigureSource;
 import io.millrace.mirror.MirrorFigures;
@@ -39,6 +38,7 @@ final class NodeFigures {
     private final PartitionDirectory directory;
     private final BlockingPool coldReads;
     private final PartitionVerticles partitions;
+    private final MinInsyncReplicas minInsyncReplicas;
     private final ReplicaFigures replicas;
 
     NodeFigures(NodeBasis node, NodeMetadata metadata, NodePartitions partitions) {
@@ -48,16 +48,13 @@ final class NodeFigures {
         this.directory = partitions.open().directory();
         this.coldReads = partitions.open().coldReads();
         this.partitions = partitions.owners();
-        this.replicas = new ReplicaFigures(cluster, directory, this::minInsyncReplicas, node.nodeId());
+        this.minInsyncReplicas = new MinInsyncReplicas(node.config(), cluster);
+        this.replicas = new ReplicaFigures(cluster, directory, minInsyncReplicas::applyAsInt, node.nodeId());
     }
 
     /** Counts changes of in-sync sets from the first image on. */
     void follow() {
         metadata.tell(replicas);
-    }
-
-    private int minInsyncReplicas(TopicRegistration topic) {
-        return EffectiveConfigs.ofTopic(metadata.config(), topic).minInsyncReplicas();
     }
 
     List<FigureSource> sources(KafkaEndpoint endpoint, NodeServices services, NodeInsight insight) {
@@ -74,7 +71,7 @@ final class NodeFigures {
                 new QueueFigures(insight.instances()),
                 new TrafficFigures(directory, series),
                 replicas,
-                new PartitionFigures(cluster, directory, this::minInsyncReplicas, node.nodeId(), series * 20),
+                new PartitionFigures(cluster, directory, minInsyncReplicas::applyAsInt, node.nodeId(), series * 20),
                 new FlushFigures(partitions.flushes()),
                 new RequestFigures(endpoint.requests(), endpoint::connectionCount, endpoint::requestBytes),
                 out -> offlineDirectories(out, logs),

@@ -69,7 +69,7 @@ public final class TierLedger {
     public void reopen(Optional<TierMark> now, Manifest counting) {
         mark = now;
         manifest = counting;
-        gone.retainAll(manifest.removed());
+        gone.retainAll(new HashSet<>(manifest.removed()));
     }
 
     /** Takes a mark that speaks of the same list. */
@@ -130,7 +130,7 @@ public final class TierLedger {
     public void accept(Draft draft) {
         mark = Optional.of(draft.mark());
         manifest = draft.manifest();
-        gone.retainAll(manifest.removed());
+        gone.retainAll(new HashSet<>(manifest.removed()));
     }
 
     /** Whether no list in the store has a later name than the one that counts. */

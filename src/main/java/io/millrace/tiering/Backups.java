@@ -105,7 +105,7 @@ final class Backups {
             }
         }
         leaders.keySet().retainAll(here);
-        troubles.keySet().retainAll(leaders.values());
+        troubles.keySet().retainAll(new HashSet<>(leaders.values()));
         Future<Void> all = Future.succeededFuture();
         for (LeaderBackup leader : List.copyOf(leaders.values())) {
             all = all.compose(before -> stopped ? Future.failedFuture("the node stops") : leader.round())

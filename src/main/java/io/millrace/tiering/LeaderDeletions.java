@@ -68,8 +68,8 @@ final class LeaderDeletions {
     private long noteRemoved(TierLedger book) {
         List<String> removed = book.manifest().removed();
         long nowMs = tools.clock().monotonicMs();
-        removedMs.keySet().retainAll(removed);
-        locked.retainAll(removed);
+        removedMs.keySet().retainAll(new HashSet<>(removed));
+        locked.retainAll(new HashSet<>(removed));
         removed.forEach(name -> removedMs.putIfAbsent(name, nowMs));
         return nowMs;
     }

@@ -156,7 +156,7 @@ final class TierUpkeep {
 
     private Future<Void> sweep(List<TierKey> over) {
         List<TierKey> gone = over.stream().limit(MOST_SWEPT).toList();
-        emptyMs.keySet().retainAll(gone);
+        emptyMs.keySet().retainAll(new HashSet<>(gone));
         List<TierKey> swept = new ArrayList<>();
         Future<Void> done = Future.succeededFuture();
         for (TierKey key : gone) {

@@ -2,7 +2,6 @@ package io.millrace.http.alert;
 
 import io.millrace.cluster.BrokerRegistration;
 import io.millrace.cluster.ClusterView;
-import io.millrace.cluster.EffectiveConfigs;
 import io.millrace.common.Clock;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
@@ -56,9 +55,7 @@ public final class AlertBoard {
         this.clock = clock;
         this.nowMs = nowMs;
         this.afterMs = configs.effective().alerts().afterMs();
-        this.conditions = new ClusterConditions(
-                afterMs,
-                topic -> EffectiveConfigs.ofTopic(configs.effective(), topic).minInsyncReplicas());
+        this.conditions = new ClusterConditions(afterMs, configs.minInsyncReplicas());
     }
 
     /** Begins to look at nodes, partitions and what is here every so often, and to answer other nodes. */

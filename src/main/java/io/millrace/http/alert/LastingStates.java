@@ -1,6 +1,7 @@
 package io.millrace.http.alert;
 
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -10,7 +11,7 @@ final class LastingStates {
 
     /** Takes in all that is so now; whatever is not among it begins anew the next time. */
     void observe(Collection<String> now, long nowNanos) {
-        sinceNanos.keySet().retainAll(now);
+        sinceNanos.keySet().retainAll(new HashSet<>(now));
         now.forEach(each -> sinceNanos.putIfAbsent(each, nowNanos));
     }
 

@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -108,7 +109,7 @@ public final class RoutedShares {
 
     private static ShareVisit part(ShareVisit visit, List<SharePlace> places) {
         Map<SharePlace, List<Acknowledgement>> said = new HashMap<>(visit.acknowledgements());
-        said.keySet().retainAll(places);
+        said.keySet().retainAll(new HashSet<>(places));
         return new ShareVisit(
                 visit.groupId(),
                 visit.memberId(),

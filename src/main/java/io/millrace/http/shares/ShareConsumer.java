@@ -235,7 +235,7 @@ final class ShareConsumer {
     /** A group without a place in a partition gets it when somebody first asks there for records: nobody has to poll for that. */
     private Future<Void> beginInNew() {
         List<SharePlace> places = membership.places();
-        begun.retainAll(places);
+        begun.retainAll(new HashSet<>(places));
         List<Future<?>> asked = new ArrayList<>();
         for (SharePlace place : places) {
             if (begun.add(place)) {

@@ -66,7 +66,7 @@ final class Compaction {
     /** Compacts what is worth it; called on {@link #context}, and again only after the returned future completed. */
     Future<Void> round() {
         List<HostedPartition> all = directory.all();
-        failing.retainAll(all);
+        failing.retainAll(new HashSet<>(all));
         topicIds.keySet()
                 .retainAll(all.stream().map(HostedPartition::topicPartition).collect(Collectors.toSet()));
         Map<Path, List<HostedPartition>> byDirectory = new LinkedHashMap<>();

@@ -6,6 +6,7 @@ import io.millrace.cluster.ClusterView;
 import io.millrace.cluster.EffectiveConfigs;
 import io.millrace.cluster.KafkaLegacy;
 import io.millrace.cluster.MetadataChange;
+import io.millrace.cluster.MinInsyncReplicas;
 import io.millrace.cluster.MirrorLink;
 import io.millrace.cluster.TopicNames;
 import io.millrace.cluster.TopicRegistration;
@@ -69,6 +70,11 @@ public final class ConfigService {
                 .image();
         BrokerConfig broker = EffectiveConfigs.ofBroker(startup, then);
         return topic -> EffectiveConfigs.ofTopic(broker, then.topic(topic.id()).orElse(topic));
+    }
+
+    /** What {@link #effective(TopicRegistration)} says of {@code min.insync.replicas}, quickly; to be kept by who asks often. */
+    public MinInsyncReplicas minInsyncReplicas() {
+        return new MinInsyncReplicas(startup, cluster);
     }
 
     /** Effective config of this node in the current image. */

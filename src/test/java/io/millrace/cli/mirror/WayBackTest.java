@@ -66,7 +66,7 @@ class WayBackTest {
                 () -> here.http()
                         .post("/admin/mirrors/migration/promote", "{}")
                         .body()
-                        .contains("orders"));
+                        .matches("(?s).*\"promoted\":\\[[^]]*\"orders\".*"));
     }
 
     private static WayBack wayBack(HttpNode old, HttpNode here) throws Exception {

@@ -16,7 +16,9 @@ import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 class ClusterConditionsTest {
     private static final TopicId ORDERS = new TopicId(1, 1);
@@ -105,6 +107,19 @@ class ClusterConditionsTest {
                 .containsExactly("under_replicated", "broker_not_active");
         assertThat(conditions.found())
                 .allSatisfy(alert -> assertThat(alert.getLong("since_ms")).isEqualTo(nowMs - 12_000));
+    }
+
+    /** It looks on an event loop, and most often when the cluster is in trouble. The square of this number would take minutes. */
+    @Test
+    @Timeout(20)
+    void looksAtVeryManyPartitionsInATimeThatGrowsWithTheirNumber() {
+        List<PartitionRegistration> behind = IntStream.range(0, 100_000)
+                .mapToObj(number -> new PartitionRegistration(number, 1, 0, 0, List.of(1, 2), List.of(1)))
+                .toList();
+        change(new TopicCreated(new TopicRegistration(new TopicId(2, 2), "wide", Map.of(), behind)));
+        after(0);
+
+        assertThat(after(61_000).get(0).getInteger("partitions")).isEqualTo(100_000);
     }
 
     @Test

@@ -109,7 +109,7 @@ final class GroupFindings {
         forecasts
                 .keySet()
                 .retainAll(
-                        look.partitions().stream().map(PartitionLag::partition).toList());
+                        look.partitions().stream().map(PartitionLag::partition).collect(Collectors.toSet()));
         return loss(look.groupId(), worst);
     }
 

@@ -31,7 +31,7 @@ final class PoisonSigns {
                 .filter(partition ->
                         partition.committed().isPresent() && partition.lag().orElse(0L) > 0)
                 .toList();
-        signs.keySet().retainAll(behind.stream().map(PartitionLag::partition).toList());
+        signs.keySet().retainAll(behind.stream().map(PartitionLag::partition).collect(Collectors.toSet()));
         for (PartitionLag partition : behind) {
             signs.merge(
                     partition.partition(),
