@@ -183,7 +183,8 @@ final class KnownNodes extends HazelcastClusterManager {
         MembersOnly heard = Objects.requireNonNull(registrations);
         heard.reads(address);
         super.getRegistrations(
-                address, (found, failure) -> asked.complete(failure == null ? heard.of(found) : found, failure));
+                address,
+                (found, failure) -> asked.complete(failure == null ? heard.of(address, found) : found, failure));
     }
 
     @Override

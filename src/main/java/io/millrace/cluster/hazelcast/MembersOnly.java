@@ -6,6 +6,7 @@ import io.vertx.core.spi.cluster.RegistrationListener;
 import io.vertx.core.spi.cluster.RegistrationUpdateEvent;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntPredicate;
@@ -20,7 +21,10 @@ import java.util.function.Supplier;
  * with the nodes that kept them, or that came with another half of the cluster: the event bus would send to a dead process for ever. So it
  * is made to read again whenever that may be so.
  *
- * <p>Thread-safe because its one state is a concurrent set. Bounded by the addresses that this node sends to.
+ * <p>The table also loses what is true: whoever took a node for dead removes its entries, perhaps minutes after it is back, and it cannot say
+ * them again while the table is silent. So a process that has heard an address of its own node hears it for as long as it is a member.
+ *
+ * <p>Thread-safe because its collections are concurrent. Bounded by the addresses that this node sends to, and those of nodes.
  */
 final class MembersOnly implements RegistrationListener {
     private final RegistrationListener eventBus;
@@ -28,6 +32,9 @@ final class MembersOnly implements RegistrationListener {
 
     /** What the event bus may remember. */
     private final Set<String> read = ConcurrentHashMap.newKeySet();
+
+    /** Who was last known to hear each address that names a node. */
+    private final Map<String, List<RegistrationInfo>> lastHearers = new ConcurrentHashMap<>();
 
     MembersOnly(RegistrationListener eventBus, Supplier<? extends Collection<String>> members) {
         this.eventBus = eventBus;
@@ -39,7 +46,19 @@ final class MembersOnly implements RegistrationListener {
         read.add(address);
     }
 
-    List<RegistrationInfo> of(List<RegistrationInfo> registrations) {
+    /** Who hears an address, given what the table says. */
+    List<RegistrationInfo> of(String address, List<RegistrationInfo> listed) {
+        List<RegistrationInfo> hearers = ofMembers(listed);
+        if (hearers.isEmpty()) {
+            return ofMembers(lastHearers.getOrDefault(address, List.of()));
+        }
+        if (BusAddress.nodeOf(address).isPresent()) {
+            lastHearers.put(address, hearers);
+        }
+        return hearers;
+    }
+
+    private List<RegistrationInfo> ofMembers(List<RegistrationInfo> registrations) {
         Set<String> here = Set.copyOf(members.get());
         return registrations.stream()
                 .filter(registration -> here.contains(registration.nodeId()))
@@ -48,7 +67,8 @@ final class MembersOnly implements RegistrationListener {
 
     @Override
     public void registrationsUpdated(RegistrationUpdateEvent event) {
-        eventBus.registrationsUpdated(new RegistrationUpdateEvent(event.address(), of(event.registrations())));
+        eventBus.registrationsUpdated(
+                new RegistrationUpdateEvent(event.address(), of(event.address(), event.registrations())));
     }
 
     /** What was read may be wrong now, and nobody will tell: it is read again when it is next needed. */

@@ -32,7 +32,27 @@ class MembersOnlyTest {
 
         assertThat(told).hasSize(1);
         assertThat(told.get(0).registrations()).containsExactly(at("old"));
-        assertThat(table.of(List.of(at("dead")))).isEmpty();
+        assertThat(table.of("a", List.of(at("dead")))).isEmpty();
+    }
+
+    @Test
+    void aMemberGoesOnHearingItsOwnAddressWhenTheTableLosesIt() {
+        String own = BusAddress.of("metadata", 1);
+        assertThat(table.of(own, List.of())).as("before it was ever listed").isEmpty();
+        table.of(own, List.of(at("old")));
+        table.of("millrace.news", List.of(at("old")));
+
+        table.registrationsUpdated(new RegistrationUpdateEvent(own, List.of()));
+        assertThat(told.get(0).registrations()).containsExactly(at("old"));
+        assertThat(table.of("millrace.news", List.of())).isEmpty();
+
+        members.remove("old");
+        assertThat(table.of(own, List.of())).as("while it is cut off").isEmpty();
+        members.add("old");
+        assertThat(table.of(own, List.of())).as("when it is back").containsExactly(at("old"));
+        assertThat(table.of(own, List.of(at("other"))))
+                .as("when it is replaced")
+                .containsExactly(at("other"));
     }
 
     @Test
