@@ -73,7 +73,8 @@ final class LaterChangeCodec {
         ChangeKind kind = ChangeKind.numbered(number)
                 .orElseThrow(() -> new NewerVersionException("a change of kind " + number + " was"));
         return switch (kind) {
-            case FIRST, STREAMS_GROUPS -> throw new IOException("kind " + number + " is none of the later ones");
+            case FIRST, STREAMS_GROUPS, TERM_CHECKS ->
+                throw new IOException("kind " + number + " is none of the later ones");
             case KAFKA_TAKEN_OVER ->
                 new KafkaTakenOver(new KafkaLegacy(in.readUTF(), Fields.readList(in, Fields::readKafkaRecord)));
             case USER -> new UserChanged(in.readUTF(), Fields.readList(in, CredentialFields::read));
