@@ -23,14 +23,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Node 1 leads in epoch 0; a node that is not said to answer is silent. */
 class TermConfirmationTest {
-    @TempDir
-    Path dir;
-
     private int level = ChangeKind.HIGHEST;
 
     @Test
-    void theWordOfAllFollowersIsEnough() throws IOException {
-        try (ReplicatedNodes nodes = three()) {
+    void theWordOfAllFollowersIsEnough(@TempDir Path dir) throws IOException {
+        try (ReplicatedNodes nodes = three(dir)) {
             answer(nodes, 2);
             answer(nodes, 3);
             nodes.cutOff(1); // From the metadata.
@@ -40,8 +37,8 @@ class TermConfirmationTest {
     }
 
     @Test
-    void theMetadataSpeaksForASilentFollowerThatNoWriteTakesOutOfTheInSyncSet() throws IOException {
-        try (ReplicatedNodes nodes = three()) {
+    void theMetadataSpeaksForASilentFollowerThatNoWriteTakesOutOfTheInSyncSet(@TempDir Path dir) throws IOException {
+        try (ReplicatedNodes nodes = three(dir)) {
             answer(nodes, 2);
 
             assertThat(doubt(nodes)).isEmpty();
@@ -49,8 +46,8 @@ class TermConfirmationTest {
     }
 
     @Test
-    void aLeaderThatHearsNeitherIsNotSure() throws IOException {
-        try (ReplicatedNodes nodes = three()) {
+    void aLeaderThatHearsNeitherIsNotSure(@TempDir Path dir) throws IOException {
+        try (ReplicatedNodes nodes = three(dir)) {
             answer(nodes, 2);
             nodes.cutOff(1);
 
@@ -59,8 +56,8 @@ class TermConfirmationTest {
     }
 
     @Test
-    void followersOfAnotherLeaderConfirmNothing() throws IOException {
-        try (ReplicatedNodes nodes = three()) {
+    void followersOfAnotherLeaderConfirmNothing(@TempDir Path dir) throws IOException {
+        try (ReplicatedNodes nodes = three(dir)) {
             answer(nodes, 2);
             answer(nodes, 3);
             nodes.cutOff(1);
@@ -79,9 +76,9 @@ class TermConfirmationTest {
     }
 
     @Test
-    void olderNodesAreNotAskedButAMinorityKnowsBetterThanToAnswer() throws IOException {
+    void olderNodesAreNotAskedButAMinorityKnowsBetterThanToAnswer(@TempDir Path dir) throws IOException {
         level = ChangeKind.SHELVED_TOPIC.number();
-        try (ReplicatedNodes nodes = three()) {
+        try (ReplicatedNodes nodes = three(dir)) {
             nodes.cutOff(1);
             assertThat(doubt(nodes)).isEmpty();
 
@@ -91,7 +88,7 @@ class TermConfirmationTest {
         }
     }
 
-    private ReplicatedNodes three() throws IOException {
+    private static ReplicatedNodes three(Path dir) throws IOException {
         return new ReplicatedNodes(dir, 3, 1, Map.of(), Map.of());
     }
 
