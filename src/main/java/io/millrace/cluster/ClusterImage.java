@@ -87,6 +87,15 @@ public record ClusterImage(
         return brokers.values().stream().filter(BrokerRegistration::reachable).toList();
     }
 
+    /**
+     * The nodes that one of them names to clients. One that is not active itself names all, for they may be starting as it is: librdkafka
+     * forgets every node that an answer leaves out, and after one without any it has nobody to ask ever again.
+     */
+    public List<BrokerRegistration> brokersNamedBy(int nodeId) {
+        BrokerRegistration own = brokers.get(nodeId);
+        return own == null || own.reachable() ? reachableBrokers() : List.copyOf(brokers.values());
+    }
+
     /** Replicas of a partition that are on nodes that cannot be reached. */
     public List<Integer> offlineReplicas(PartitionRegistration partition) {
         return partition.replicas().stream()

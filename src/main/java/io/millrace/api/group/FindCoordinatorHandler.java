@@ -86,6 +86,7 @@ final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorRequestD
     private static Coordinator failed(RequestContext context, String key, Refusal refusal) {
         if (refusal.reason() == Refusal.Reason.SEPARATED) {
             context.closeConnection(refusal.message());
+            return failed(key, Errors.COORDINATOR_NOT_AVAILABLE, refusal.message());
         }
         return failed(key, ErrorCodes.of(refusal.reason()), refusal.message());
     }

@@ -59,11 +59,13 @@ final class MetadataHandler implements ApiHandler<MetadataRequestData, MetadataR
     private final ClusterView cluster;
     private final TopicService topics;
     private final ConfigService configs;
+    private final int nodeId;
 
     MetadataHandler(ClusterView cluster, TopicService topics, ConfigService configs) {
         this.cluster = cluster;
         this.topics = topics;
         this.configs = configs;
+        this.nodeId = configs.effective().nodeId();
     }
 
     @Override
@@ -237,8 +239,7 @@ final class MetadataHandler implements ApiHandler<MetadataRequestData, MetadataR
                 .setOfflineReplicas(image.offlineReplicas(partition));
     }
 
-    private static MetadataResponseData brokers(
-            RequestContext context, MetadataRequestData request, ClusterImage image) {
+    private MetadataResponseData brokers(RequestContext context, MetadataRequestData request, ClusterImage image) {
         MetadataResponseData response = new MetadataResponseData()
                 .setClusterId(image.clusterId())
                 .setControllerId(image.controllerId())
@@ -246,7 +247,7 @@ final class MetadataHandler implements ApiHandler<MetadataRequestData, MetadataR
                         request.includeClusterAuthorizedOperations()
                                 ? AuthorizedOperations.ofCluster(context.access())
                                 : AuthorizedOperations.NOT_ASKED);
-        image.reachableBrokers().forEach(broker -> {
+        image.brokersNamedBy(nodeId).forEach(broker -> {
             AdvertisedAddress address = AdvertisedAddress.of(broker, context);
             response.brokers()
                     .add(new MetadataResponseBroker()

@@ -121,8 +121,8 @@ class FindCoordinatorHandlerTest {
         int shard = ShardHash.partitionOf("orders", topic.partitions().size());
         metadata.apply(new PartitionChanged(
                 topic.id(), new PartitionRegistration(shard, 1, 0, 1, List.of(1, 2), List.of(1, 2))));
-        ask(context, orders);
 
+        assertThat(Errors.forCode(ask(context, orders).errorCode())).isEqualTo(Errors.COORDINATOR_NOT_AVAILABLE);
         assertThat(context.closeReason()).contains("this node sees 1 of 3 nodes");
     }
 
