@@ -82,7 +82,7 @@ public record ClusterImage(
                         tiers);
     }
 
-    /** Nodes that clients can be sent to, by node id: those that were not lost and have not yet to become ready. */
+    /** Nodes that clients can be sent to, in any order: those that were not lost and have not yet to become ready. */
     public List<BrokerRegistration> reachableBrokers() {
         return brokers.values().stream().filter(BrokerRegistration::reachable).toList();
     }

@@ -15,7 +15,7 @@ class NamedBrokersTest {
 
         assertThat(image.brokersNamedBy(1))
                 .extracting(BrokerRegistration::nodeId)
-                .containsExactly(1, 2, 3);
+                .containsExactlyInAnyOrder(1, 2, 3);
         assertThat(image.brokersNamedBy(2)).hasSize(3);
     }
 
@@ -25,7 +25,7 @@ class NamedBrokersTest {
 
         assertThat(image.brokersNamedBy(1))
                 .extracting(BrokerRegistration::nodeId)
-                .containsExactly(1, 3);
+                .containsExactlyInAnyOrder(1, 3);
     }
 
     private static ClusterImage image(State... states) {
