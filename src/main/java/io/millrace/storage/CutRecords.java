@@ -69,7 +69,7 @@ final class CutRecords {
                 records.readFully(piece.clear().limit(Math.min(PIECE_BYTES, records.sizeBytes() - at)), at);
                 piece.flip();
                 while (piece.hasRemaining()) {
-                    copy.write(piece);
+                    copy.write(piece, (long) at - from + piece.position());
                 }
             }
             copy.force(true);
