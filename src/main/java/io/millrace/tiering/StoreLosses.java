@@ -79,10 +79,15 @@ public final class StoreLosses {
         long copiedEnd = hosted.tier().map(TierMark::endOffset).orElse(0L);
         long inStore = StoreRetention.startOffset(
                 list.segments(), first, hosted.log().bytesFrom(copiedEnd), config, clock.nowMs());
-        long onDisk = hosted.log()
-                .lookup()
-                .expiring(config, hosted.snapshot().highWatermark().offset())
-                .records();
-        return onDisk == 0 ? inStore : Math.max(inStore, hosted.log().logStartOffset() + onDisk);
+        long localStart;
+        long onDisk;
+        do { // Files that are in the store go at any moment, and the count must begin where it is added.
+            localStart = hosted.log().logStartOffset();
+            onDisk = hosted.log()
+                    .lookup()
+                    .expiring(config, hosted.snapshot().highWatermark().offset())
+                    .records();
+        } while (localStart != hosted.log().logStartOffset());
+        return onDisk == 0 ? inStore : Math.max(inStore, localStart + onDisk);
     }
 }
