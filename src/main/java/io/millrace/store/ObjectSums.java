@@ -1,5 +1,6 @@
 package io.millrace.store;
 
+import io.millrace.common.Courtesy;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.util.OptionalInt;
@@ -15,7 +16,12 @@ public final class ObjectSums {
     /** CRC32C of the first bytes of an array. */
     public static int of(byte[] bytes, int length) {
         CRC32C crc = new CRC32C();
-        crc.update(bytes, 0, length);
+        Courtesy courtesy = new Courtesy();
+        for (int from = 0; from < length; from += Courtesy.STEP_BYTES) {
+            int piece = Math.min(Courtesy.STEP_BYTES, length - from);
+            crc.update(bytes, from, piece);
+            courtesy.after(piece);
+        }
         return (int) crc.getValue();
     }
 

@@ -1,5 +1,6 @@
 package io.millrace.storage.tier;
 
+import io.millrace.common.Courtesy;
 import io.millrace.common.TimestampOffset;
 import io.millrace.record.CorruptRecordException;
 import io.millrace.record.RecordBatch;
@@ -49,6 +50,7 @@ public final class StoredChunk {
         int[][] at = {new int[64]};
         int[] count = new int[1];
         int end = bytes.remaining();
+        Courtesy courtesy = new Courtesy();
         new BatchScan().run(bytes.slice(), what, (batch, position, inside) -> {
             if (count[0] + 1 == at[0].length) {
                 last[0] = Arrays.copyOf(last[0], 2 * last[0].length);
@@ -56,6 +58,7 @@ public final class StoredChunk {
             }
             last[0][count[0]] = batch.lastOffset();
             at[0][count[0]++] = (int) position;
+            courtesy.after(inside.remaining());
         });
         at[0][count[0]] = end;
         SegmentFile file = new SegmentFile(FileOpener.SYSTEM, path, 0);
@@ -64,6 +67,7 @@ public final class StoredChunk {
             int piece = Math.min(PIECE_BYTES, end - from);
             file.write(bytes.slice(bytes.position() + from, piece));
             file.accept(piece);
+            courtesy.after(piece);
         }
         return new StoredChunk(file, Arrays.copyOf(last[0], count[0]), Arrays.copyOf(at[0], count[0] + 1));
     }

@@ -1,5 +1,6 @@
 package io.millrace.store.s3;
 
+import io.millrace.common.Courtesy;
 import io.vertx.core.buffer.Buffer;
 
 /**
@@ -11,6 +12,7 @@ final class Intake {
     private final int lentBytes;
     private final int maxBytes;
     private final Buffer buffer;
+    private final Courtesy courtesy = new Courtesy();
     private boolean isLent;
     private boolean over;
     private int count;
@@ -51,6 +53,7 @@ final class Intake {
         }
         if (isLent) {
             part.getBytes(lent, count);
+            courtesy.after(part.length());
         } else {
             buffer.appendBuffer(part);
         }
