@@ -1,9 +1,8 @@
 package io.millrace.node;
 
 import io.millrace.cluster.runtime.ControllerVerticle;
-import io.millrace.node.member.LostMembers;
 import io.millrace.partition.PartitionDirectory;
-import io.millrace.peer.EventBusPeerCalls;
+import io.millrace.peer.PeerCalls;
 import io.millrace.service.term.TermConfirmation;
 import io.millrace.service.transaction.BlockProducerIds;
 import io.millrace.service.transaction.TransactionMarkers;
@@ -17,7 +16,6 @@ final class Coordinators {
     private final NodeBasis node;
     private final NodeMetadata metadata;
     private final BlockProducerIds producerIds;
-    private final EventBusPeerCalls peers;
     private final TermConfirmation terms;
     private final TransactionCoordination transactions;
     private final ShareCoordination shares;
@@ -32,7 +30,7 @@ final class Coordinators {
         ControllerVerticle cluster = metadata.controller();
         this.producerIds = new BlockProducerIds(
                 cluster, metadata.decisions(), () -> cluster.image().mirrors().firstProducerId());
-        this.peers = new EventBusPeerCalls(node.vertx(), node.nodeId());
+        PeerCalls peers = Peers.of(node.foundation(), node.nodeId());
         this.terms = new TermConfirmation(node.clock(), cluster, cluster, directory, peers);
         ShardHosts hosts = new ShardHosts(node, directory, terms);
         this.transactions = new TransactionCoordination(node, hosts, cluster, peers, producerIds);
@@ -50,7 +48,6 @@ final class Coordinators {
         transactions.start(markers).await();
         schemas.start().await();
         tables.start().await();
-        node.foundation().cluster().ifPresent(part -> new LostMembers(part.membership()).onLost(peers::memberLost));
     }
 
     /** Coordinates what the images say, behind the hosting of partitions. */

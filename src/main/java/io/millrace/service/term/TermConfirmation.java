@@ -77,9 +77,9 @@ public final class TermConfirmation implements TermCheck {
         Term term = new Term(partition.topicId(), partition.topicPartition().partition(), leaderEpoch);
         return partition
                 .possibleSuccessors(caller, leaderEpoch)
-                .compose(successors -> successors.isEmpty()
+                .compose(whileLeading -> whileLeading.isEmpty()
                         ? Future.succeededFuture(over(term))
-                        : confirm(partition, term, successors.get(), deadlineNanos))
+                        : confirm(partition, term, whileLeading.get(), deadlineNanos))
                 .otherwise(failed -> doubt("the term could not be confirmed: " + failed.getMessage()));
     }
 
