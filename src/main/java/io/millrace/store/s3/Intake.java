@@ -1,13 +1,15 @@
 package io.millrace.store.s3;
 
 import io.millrace.common.Courtesy;
+import io.millrace.net.http.AnswerTap;
 import io.vertx.core.buffer.Buffer;
+import java.nio.ByteBuffer;
 
 /**
- * Where the bytes of one answer go: into an array that somebody lent, when the store did what it was asked, else into a buffer. Confined to
- * the context of its request.
+ * Where the bytes of one answer go: into an array that somebody lent, when the store did what it was asked, else into a buffer. Thread-safe
+ * because it is locked: the thread of a connection fills it, and that of the request ends it.
  */
-final class Intake {
+final class Intake implements AnswerTap.Sink {
     private final byte[] lent;
     private final int lentBytes;
     private final int maxBytes;
@@ -38,45 +40,47 @@ final class Intake {
         return new Intake(lent, lentBytes, 0, maxErrorBytes);
     }
 
-    /** The answer begins. */
-    void begin(int status) {
+    @Override
+    public synchronized void begin(int status) {
         isLent = lentBytes > 0 && status / 100 == 2;
     }
 
     /** Takes the next bytes; false when they are too many. */
-    boolean take(Buffer part) {
+    @Override
+    public synchronized boolean take(ByteBuffer part) {
         if (over) {
             return true; // Whoever lent the array uses it for something else by now.
         }
-        if (count + part.length() > maxBytes()) {
+        int length = part.remaining();
+        if (count + length > maxBytes()) {
             return false;
         }
         if (isLent) {
-            part.getBytes(lent, count);
-            courtesy.after(part.length());
+            part.get(lent, count, length);
+            courtesy.after(length);
         } else {
-            buffer.appendBuffer(part);
+            buffer.setBytes(count, part.slice());
         }
-        count += part.length();
+        count += length;
         return true;
     }
 
-    int maxBytes() {
+    synchronized int maxBytes() {
         return isLent ? lentBytes : maxBytes;
     }
 
     /** What came and was not for the lent array. */
-    Buffer rest() {
+    synchronized Buffer rest() {
         return buffer;
     }
 
     /** Bytes that came. */
-    int count() {
+    synchronized int count() {
         return count;
     }
 
     /** Takes nothing more, whatever still comes. */
-    void end() {
+    synchronized void end() {
         over = true;
     }
 }

@@ -24,6 +24,9 @@ public final class ObjectStore {
     private static final int LIST_BYTES = 8 << 20;
     private static final long FIRST_PAUSE_MS = 200;
 
+    /** Longest silence of a store, and of a body that is on its way to it. */
+    private static final int SILENCE_MS = 60_000;
+
     private final Vertx vertx;
     private final StoreSettings settings;
     private final StoreClient client;
@@ -32,7 +35,7 @@ public final class ObjectStore {
     public ObjectStore(Vertx vertx, StoreSettings settings, Clock clock) {
         this.vertx = vertx;
         this.settings = settings;
-        this.client = new StoreClient(vertx, settings, clock);
+        this.client = new StoreClient(vertx, settings, clock, SILENCE_MS);
     }
 
     /** An object with its size, and when the store took it, in the store's words. */

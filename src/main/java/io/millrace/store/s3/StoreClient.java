@@ -1,6 +1,7 @@
 package io.millrace.store.s3;
 
 import io.millrace.common.Clock;
+import io.millrace.net.http.AnswerTap;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -24,8 +25,6 @@ import java.util.function.Supplier;
  */
 final class StoreClient {
     private static final int CONNECT_TIMEOUT_MS = 10_000;
-    /** Longest silence of a store, and of a body that is on its way to it. */
-    private static final int SILENCE_MS = 60_000;
     /** Longest time for a request as a whole. */
     private static final int MOST_MS = 300_000;
     /** Requests that wait for a connection. */
@@ -37,15 +36,20 @@ final class StoreClient {
     private final Vertx vertx;
     private final StoreSettings settings;
     private final Clock clock;
+    private final int silenceMs;
     private final HttpClient client;
 
-    StoreClient(Vertx vertx, StoreSettings settings, Clock clock) {
+    /** Gives a connection up on which nothing has moved for {@code silenceMs}. */
+    StoreClient(Vertx vertx, StoreSettings settings, Clock clock, int silenceMs) {
         this.vertx = vertx;
         this.settings = settings;
         this.clock = clock;
+        this.silenceMs = silenceMs;
         HttpClientOptions options = new HttpClientOptions()
                 .setConnectTimeout(CONNECT_TIMEOUT_MS)
                 .setKeepAliveTimeout(20)
+                .setIdleTimeout(silenceMs) // That of a request ends with the head of its answer.
+                .setIdleTimeoutUnit(TimeUnit.MILLISECONDS)
                 .setMaxChunkSize(PIECE_BYTES) // Else each 8 KB of an answer take the whole way through the client.
                 .setDecompressionSupported(false);
         if (settings.address().tls() && OpenSSLEngineOptions.isAvailable()) {
@@ -70,7 +74,7 @@ final class StoreClient {
                 .setSsl(address.tls())
                 .setURI(address.path(request.key()) + (query.isEmpty() ? "" : "?" + query))
                 .setConnectTimeout(CONNECT_TIMEOUT_MS)
-                .setIdleTimeout(SILENCE_MS)
+                .setIdleTimeout(silenceMs)
                 .setFollowRedirects(false);
         headers.forEach(options::putHeader);
         options.putHeader("content-length", Long.toString(body.sizeBytes()));
@@ -102,19 +106,17 @@ final class StoreClient {
     /** The answer may come before the body is through: a store that refuses says so at once. */
     private static Future<StoreAnswer> answer(HttpClientRequest open, Supplier<Future<Void>> sending, Intake intake) {
         open.exceptionHandler(told -> {}); // By the response, too.
+        AnswerTap.divert(open, intake);
         sending.get().onFailure(failed -> open.reset(0, failed));
         return open.response().compose(response -> read(response, intake));
     }
 
     private static Future<StoreAnswer> read(HttpClientResponse response, Intake intake) {
         Promise<StoreAnswer> whole = Promise.promise();
-        intake.begin(response.statusCode());
         response.exceptionHandler(whole::tryFail)
-                .handler(part -> {
-                    if (!intake.take(part)) {
-                        whole.tryFail("it answered with more than " + intake.maxBytes() + " bytes");
-                        response.request().reset();
-                    }
+                .handler(refused -> {
+                    whole.tryFail("it answered with more than " + intake.maxBytes() + " bytes");
+                    response.request().reset();
                 })
                 .endHandler(end ->
                         whole.tryComplete(new StoreAnswer(response.statusCode(), response.headers(), intake.rest())));

@@ -1,0 +1,61 @@
+package io.millrace.net.http;
+
+import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.handler.codec.http.HttpContent;
+import io.netty.handler.codec.http.HttpResponse;
+import io.netty.handler.codec.http.LastHttpContent;
+import io.vertx.core.http.HttpClientRequest;
+import io.vertx.core.http.impl.HttpClientConnection;
+import java.nio.ByteBuffer;
+
+/**
+ * Hands over the body of an answer as it comes from the socket. Vert.x would copy each piece into a new array first: at 100 MB/s the
+ * collector then stops all threads several times a second. For HTTP/1.1 with one request at a time; one tap stays on each connection.
+ *
+ * <p>Thread-safe because its one field is volatile, and set before the request is written.
+ */
+public final class AnswerTap extends ChannelInboundHandlerAdapter {
+    private volatile Sink sink;
+
+    /** Called on the thread of the connection, which need not be that of the request. */
+    public interface Sink {
+        void begin(int status);
+
+        /** Takes bytes that are only lent; those it refuses go to the handler of the response. */
+        boolean take(ByteBuffer part);
+    }
+
+    private AnswerTap(Sink sink) {
+        this.sink = sink;
+    }
+
+    /** The body of the answer to a request that is not sent yet goes to a sink. */
+    public static void divert(HttpClientRequest request, Sink sink) {
+        ChannelHandlerContext vertx = ((HttpClientConnection) request.connection()).channelHandlerContext();
+        AnswerTap present = vertx.pipeline().get(AnswerTap.class);
+        if (present == null) {
+            vertx.pipeline().addBefore(vertx.name(), "answer-tap", new AnswerTap(sink));
+        } else {
+            present.sink = sink;
+        }
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object message) {
+        if (message instanceof HttpResponse head) {
+            sink.begin(head.status().code());
+        }
+        if (message instanceof HttpContent part
+                && part.content().isReadable()
+                && sink.take(part.content().nioBuffer())) {
+            part.release();
+            if (part instanceof LastHttpContent last) {
+                context.fireChannelRead(last.replace(Unpooled.EMPTY_BUFFER));
+            }
+        } else {
+            context.fireChannelRead(message);
+        }
+    }
+}

@@ -1,0 +1,143 @@
+package io.millrace.store.s3;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.sun.management.ThreadMXBean;
+import io.millrace.common.Secret;
+import io.millrace.common.SystemClock;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpClosedException;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpServerRequest;
+import java.lang.management.ManagementFactory;
+import java.net.URI;
+import java.util.Random;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Over one connection, so that each request meets what the one before has left. */
+class StoreClientTest {
+    private static final int SIZE_BYTES = 1 << 20;
+    private static final int PATIENCE_MS = 60_000;
+
+    private final Vertx stores = Vertx.vertx();
+    private final Vertx nodes = Vertx.vertx();
+    private final Context node = nodes.getOrCreateContext();
+    private final byte[] object = new byte[SIZE_BYTES];
+    private final int port = stores.createHttpServer()
+            .requestHandler(this::answer)
+            .listen(0, "127.0.0.1")
+            .await()
+            .actualPort();
+
+    StoreClientTest() {
+        new Random(1).nextBytes(object);
+    }
+
+    @AfterEach
+    void stop() {
+        nodes.close().await();
+        stores.close().await();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"whole", "chunked"})
+    void eachAnswerGoesWhereItsRequestWantsIt(String key) throws TimeoutException {
+        StoreClient client = client(PATIENCE_MS);
+        byte[] first = new byte[SIZE_BYTES];
+        byte[] second = new byte[SIZE_BYTES];
+
+        get(client, key, Intake.into(first, SIZE_BYTES, 100));
+        StoreAnswer refusal = get(client, "missing", Intake.into(second, SIZE_BYTES, 100));
+        StoreAnswer buffered = get(client, key, Intake.buffer(10, SIZE_BYTES));
+
+        assertThat(first).isEqualTo(object);
+        assertThat(refusal.body()).hasToString("no such key");
+        assertThat(second).containsOnly(0);
+        assertThat(buffered.body().getBytes()).isEqualTo(object);
+    }
+
+    @Test
+    void refusesAnAnswerThatHasOneByteTooMany() throws TimeoutException {
+        StoreClient client = client(PATIENCE_MS);
+
+        assertThatThrownBy(() -> get(client, "whole", Intake.into(new byte[SIZE_BYTES], SIZE_BYTES - 1, 100)))
+                .hasMessageContaining("more than 1048575 bytes");
+        assertThat(get(client, "missing", Intake.buffer(0, 100)).status()).isEqualTo(404);
+    }
+
+    @Test
+    void givesUpAConnectionThatFallsSilentInTheMiddleOfAnAnswer() throws TimeoutException {
+        StoreClient client = client(3_000);
+
+        assertThatThrownBy(() -> get(client, "stalled", Intake.buffer(0, SIZE_BYTES)))
+                .isInstanceOf(HttpClosedException.class);
+        assertThat(get(client, "missing", Intake.buffer(0, 100)).status()).isEqualTo(404);
+    }
+
+    @Test
+    void leavesTheCollectorFarLessThanItReads() throws TimeoutException {
+        StoreClient client = client(PATIENCE_MS);
+        byte[] lent = new byte[SIZE_BYTES];
+        get(client, "whole", Intake.into(lent, SIZE_BYTES, 100));
+        long beforeBytes = allocatedBytes();
+
+        for (int read = 0; read < 20; read++) {
+            get(client, "whole", Intake.into(lent, SIZE_BYTES, 100));
+        }
+
+        assertThat(allocatedBytes() - beforeBytes).isLessThan(4L * SIZE_BYTES);
+    }
+
+    private void answer(HttpServerRequest request) {
+        Buffer half = Buffer.buffer(object).getBuffer(0, SIZE_BYTES / 2);
+        switch (request.path()) {
+            case "/bucket/whole" -> request.response().end(Buffer.buffer(object));
+            case "/bucket/chunked" -> {
+                request.response().setChunked(true).write(half);
+                request.response().end(Buffer.buffer(object).getBuffer(SIZE_BYTES / 2, SIZE_BYTES));
+            }
+            case "/bucket/stalled" ->
+                request.response().putHeader("content-length", "" + SIZE_BYTES).write(half);
+            default -> request.response().setStatusCode(404).end("no such key");
+        }
+    }
+
+    private StoreClient client(int silenceMs) {
+        Credentials credentials = new Credentials("key", Secret.of("secret"), Secret.NONE);
+        StoreSettings settings = new StoreSettings(
+                new StoreAddress(URI.create("http://127.0.0.1:" + port), "us-east-1", "bucket", true),
+                () -> credentials,
+                Checksums.CRC32C,
+                StoreSettings.PART_BYTES,
+                1,
+                1,
+                Pace.FREE);
+        return new StoreClient(nodes, settings, SystemClock.INSTANCE, silenceMs);
+    }
+
+    private StoreAnswer get(StoreClient client, String key, Intake intake) throws TimeoutException {
+        return onNode(() -> client.send(StoreRequest.of(HttpMethod.GET, key), ObjectBody.of(Buffer.buffer()), intake));
+    }
+
+    private long allocatedBytes() throws TimeoutException {
+        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        return onNode(() -> Future.succeededFuture(threads.getCurrentThreadAllocatedBytes()));
+    }
+
+    private <T> T onNode(Supplier<Future<T>> work) throws TimeoutException {
+        Promise<T> done = Promise.promise();
+        node.runOnContext(now -> work.get().onComplete(done));
+        return done.future().await(PATIENCE_MS, TimeUnit.MILLISECONDS);
+    }
+}
