@@ -40,7 +40,7 @@ final class SteadyProducer implements AutoCloseable {
     record Latency(double p50Ms, double p99Ms, long acknowledged) {
         @Override
         public String toString() {
-            return "p50 %.1f ms, p99 %.1f ms of %d".formatted(p50Ms, p99Ms, acknowledged);
+            return "p50 %.2f ms, p99 %.2f ms of %d".formatted(p50Ms, p99Ms, acknowledged);
         }
     }
 

@@ -43,8 +43,12 @@ import org.apache.kafka.common.config.ConfigResource;
 public final class TierRate {
     private static final TopicPartition LOAD = new TopicPartition("load", 0);
     private static final int RECORD_BYTES = 1_000;
-    private static final int TURN_SECONDS = 5;
-    private static final int TURNS = 9;
+    private static final int TURN_SECONDS = 3;
+    private static final Duration BETWEEN_TURNS = Duration.ofMillis(400);
+
+    /** Records that are read for each of the two comparisons. */
+    private static final long COMPARED = 3_000_000;
+
     private static final int READ_PER_SECOND = 105_000;
 
     /** What this has beside it on a machine of its own in practice gives way to the node. */
@@ -100,14 +104,14 @@ public final class TierRate {
                     .all()
                     .get();
             fill();
-            beside("a reader from the disk", records);
+            beside("a reader from the disk", Math.min(COMPARED, records));
             upload(admin);
             long onDisk = admin.listOffsets(Map.of(LOAD, OffsetSpec.earliestLocal()))
                     .partitionResult(LOAD)
                     .get()
                     .offset();
+            beside("a reader from the object store", onDisk); // First: the node has not run this code yet.
             read(onDisk);
-            beside("a reader from the object store", onDisk);
         }
     }
 
@@ -115,30 +119,32 @@ public final class TierRate {
      * In turns, so that whatever else the machine does is beside both. The reader is no quicker from one place than from the other, so that
      * what it takes of the machine itself is the same.
      */
-    private void besides(String whose, Source source) throws Exception {
+    private void besides(String whose, long wanted, Source source) throws Exception {
         try (SteadyProducer producer = new SteadyProducer(node.bootstrap(), "beside")) {
-            Await.passing(Duration.ofSeconds(2L * TURN_SECONDS));
+            Await.passing(Duration.ofSeconds(4L * TURN_SECONDS));
             long count = 0;
-            for (int turn = 0; turn < TURNS; turn++) {
+            double readingSeconds = 0;
+            while (count < wanted) {
                 producer.during("alone");
                 Await.passing(Duration.ofSeconds(TURN_SECONDS));
                 producer.during("beside");
                 long beganNanos = System.nanoTime();
                 long read = 0;
-                for (double seconds = 0; seconds < TURN_SECONDS; seconds = (System.nanoTime() - beganNanos) / 1e9) {
+                while (since(beganNanos) < TURN_SECONDS && count + read < wanted) {
                     read += source.next();
-                    long earlyMs = (long) ((read / (double) READ_PER_SECOND - seconds) * 1_000);
+                    long earlyMs = (long) ((read / (double) READ_PER_SECOND - since(beganNanos)) * 1_000);
                     Await.passing(Duration.ofMillis(Math.max(0, earlyMs)));
                 }
                 count += read;
+                readingSeconds += since(beganNanos);
                 producer.during("between");
-                Await.passing(Duration.ofSeconds(1));
+                Await.passing(BETWEEN_TURNS);
             }
             System.out.printf(
                     "alone: acknowledged %s; read %s%nbeside %.0f MB/s of %s: acknowledged %s; read %s%n",
                     producer.latency("alone"),
                     producer.readLatency("alone"),
-                    count * RECORD_BYTES / 1e6 / TURNS / TURN_SECONDS,
+                    count * RECORD_BYTES / 1e6 / readingSeconds,
                     whose,
                     producer.latency("beside"),
                     producer.readLatency("beside"));
@@ -149,12 +155,7 @@ public final class TierRate {
         try (KafkaConsumer<byte[], byte[]> consumer = Clients.bytesConsumer(node.bootstrap(), Map.of())) {
             consumer.assign(List.of(LOAD));
             consumer.seekToBeginning(List.of(LOAD));
-            besides(whose, () -> {
-                if (consumer.position(LOAD) >= to) {
-                    consumer.seekToBeginning(List.of(LOAD));
-                }
-                return consumer.poll(Duration.ofMillis(100)).count();
-            });
+            besides(whose, to, () -> consumer.poll(Duration.ofMillis(100)).count());
         }
     }
 
@@ -180,7 +181,7 @@ public final class TierRate {
         ObjectStore store = new ObjectStore(vertx, settings, SystemClock.INSTANCE);
         byte[] chunk = new byte[CHUNK_BYTES];
         int[] next = new int[1];
-        besides("a client of the object store alone", () -> {
+        besides("a client of the object store alone", COMPARED, () -> {
             String object = objects.get(next[0]++ % objects.size());
             store.read(object, 0, CHUNK_BYTES, chunk)
                     .toCompletionStage()
@@ -248,11 +249,15 @@ public final class TierRate {
     }
 
     private void tell(String what, long count, long beganNanos, double cpuBefore) {
-        double seconds = (System.nanoTime() - beganNanos) / 1e9;
+        double seconds = since(beganNanos);
         double gigabytes = count * RECORD_BYTES / 1e9;
         System.out.printf(
                 "%s: %.2f GB in %.1f s, %.0f MB/s, %.2f CPU-s per GB%n",
                 what, gigabytes, seconds, gigabytes * 1_000 / seconds, (cpuSeconds() - cpuBefore) / gigabytes);
+    }
+
+    private static double since(long beganNanos) {
+        return (System.nanoTime() - beganNanos) / 1e9;
     }
 
     private double cpuSeconds() {
