@@ -5,7 +5,9 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpResponse;
+import io.netty.handler.codec.http.HttpStatusClass;
 import io.netty.handler.codec.http.LastHttpContent;
+import io.netty.util.ReferenceCountUtil;
 import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.impl.HttpClientConnection;
 import java.nio.ByteBuffer;
@@ -14,10 +16,13 @@ import java.nio.ByteBuffer;
  * Hands over the body of an answer as it comes from the socket. Vert.x would copy each piece into a new array first: at 100 MB/s the
  * collector then stops all threads several times a second. For HTTP/1.1 with one request at a time; one tap stays on each connection.
  *
- * <p>Thread-safe because its one field is volatile, and set before the request is written.
+ * <p>Thread-safe because the sink is volatile, and set before the request is written.
  */
 public final class AnswerTap extends ChannelInboundHandlerAdapter {
     private volatile Sink sink;
+
+    /** Whether what comes is no answer yet, as 102 Processing, which Vert.x would take for one. Confined to the connection's thread. */
+    private boolean isInterim;
 
     /** Called on the thread of the connection, which need not be that of the request. */
     public interface Sink {
@@ -45,9 +50,12 @@ public final class AnswerTap extends ChannelInboundHandlerAdapter {
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
         if (message instanceof HttpResponse head) {
+            isInterim = head.status().codeClass() == HttpStatusClass.INFORMATIONAL;
             sink.begin(head.status().code());
         }
-        if (message instanceof HttpContent part
+        if (isInterim) {
+            ReferenceCountUtil.release(message);
+        } else if (message instanceof HttpContent part
                 && part.content().isReadable()
                 && sink.take(part.content().nioBuffer())) {
             part.release();

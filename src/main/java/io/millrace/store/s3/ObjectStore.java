@@ -149,7 +149,7 @@ public final class ObjectStore {
         return ask(range(key, position, length), ObjectBody.of(Buffer.buffer()), length, length + ERROR_BYTES)
                 .compose(answer -> answer.body().length() == length
                         ? Future.succeededFuture(answer.body())
-                        : Future.failedFuture(tooShort(key)));
+                        : Future.failedFuture(tooShort(key, answer)));
     }
 
     /** As {@link #read(String, long, int)}, into the first bytes of an array, which is lent until this completes. */
@@ -164,7 +164,7 @@ public final class ObjectStore {
                             return once(range(key, position, length), ObjectBody.of(Buffer.buffer()), intake)
                                     .compose(answer -> intake.count() == length
                                             ? Future.succeededFuture(answer)
-                                            : Future.failedFuture(tooShort(key)));
+                                            : Future.failedFuture(tooShort(key, answer)));
                         },
                         1)
                 .mapEmpty();
@@ -174,9 +174,11 @@ public final class ObjectStore {
         return StoreRequest.of(HttpMethod.GET, key).with("range", "bytes=" + position + "-" + (position + length - 1));
     }
 
-    private StoreFailure tooShort(String key) {
-        return new StoreFailure(
-                Kind.SPOILT, "The object " + key + " in " + address() + " is shorter than it was written.");
+    private StoreFailure tooShort(String key, StoreAnswer answer) {
+        return answer.isFramed()
+                ? new StoreFailure(
+                        Kind.SPOILT, "The object " + key + " in " + address() + " is shorter than it was written.")
+                : StoreErrors.brokeOff(address());
     }
 
     /** Objects whose keys begin with a prefix, from where a page before has ended. */

@@ -9,6 +9,11 @@ record StoreAnswer(int status, MultiMap headers, Buffer body) {
         return status / 100 == 2;
     }
 
+    /** Whether its end can be told from that of its connection. */
+    boolean isFramed() {
+        return headers.contains("content-length") || headers.contains("transfer-encoding");
+    }
+
     String header(String name) {
         String value = headers.get(name);
         return value == null ? "" : value;

@@ -25,8 +25,8 @@ import java.util.function.Supplier;
  */
 final class StoreClient {
     private static final int CONNECT_TIMEOUT_MS = 10_000;
-    /** Longest time for a request as a whole. */
-    private static final int MOST_MS = 300_000;
+    /** How many times the longest silence a request may take as a whole, once it has a connection. */
+    private static final int MOST_SILENCES = 5;
     /** Requests that wait for a connection. */
     private static final int MOST_WAITING = 10_000;
 
@@ -81,13 +81,11 @@ final class StoreClient {
         if (body.fileBytes() == 0) {
             return client.request(options)
                     .compose(open -> answer(open, () -> open.end(body.tail()), intake))
-                    .timeout(MOST_MS, TimeUnit.MILLISECONDS)
                     .onComplete(done -> intake.end());
         }
         return open(body)
                 .compose(file -> client.request(options)
                         .compose(open -> answer(open, () -> send(file, open, body), intake))
-                        .timeout(MOST_MS, TimeUnit.MILLISECONDS)
                         .eventually(file::close));
     }
 
@@ -104,11 +102,15 @@ final class StoreClient {
     }
 
     /** The answer may come before the body is through: a store that refuses says so at once. */
-    private static Future<StoreAnswer> answer(HttpClientRequest open, Supplier<Future<Void>> sending, Intake intake) {
+    private Future<StoreAnswer> answer(HttpClientRequest open, Supplier<Future<Void>> sending, Intake intake) {
         open.exceptionHandler(told -> {}); // By the response, too.
+        open.connection().exceptionHandler(told -> {}); // The same.
         AnswerTap.divert(open, intake);
         sending.get().onFailure(failed -> open.reset(0, failed));
-        return open.response().compose(response -> read(response, intake));
+        return open.response()
+                .compose(response -> read(response, intake))
+                .timeout((long) MOST_SILENCES * silenceMs, TimeUnit.MILLISECONDS)
+                .onFailure(failed -> open.reset(0, failed)); // Else an answer that trickles would keep its connection.
     }
 
     private static Future<StoreAnswer> read(HttpClientResponse response, Intake intake) {

@@ -4,6 +4,7 @@ import io.millrace.common.Quoted;
 import io.millrace.common.SocketReasons;
 import io.millrace.store.s3.StoreFailure.Kind;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpClosedException;
 import io.vertx.core.http.HttpMethod;
 import javax.net.ssl.SSLException;
 
@@ -112,8 +113,17 @@ final class StoreErrors {
         return new StoreFailure(Kind.REFUSED, "The " + address + " cannot be used: " + why);
     }
 
+    static StoreFailure brokeOff(StoreAddress address) {
+        return new StoreFailure(
+                Kind.TEMPORARY,
+                "The object store (" + address + ") does not answer to the end: its connection ended or fell silent.");
+    }
+
     /** For a request that got no answer. */
     static StoreFailure silent(StoreAddress address, Throwable cause) {
+        if (cause instanceof HttpClosedException) {
+            return brokeOff(address);
+        }
         return cause instanceof StoreFailure said
                 ? said
                 : new StoreFailure(

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.sun.management.ThreadMXBean;
 import io.millrace.common.Secret;
 import io.millrace.common.SystemClock;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelFutureListener;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -14,8 +16,10 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClosedException;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.net.impl.ConnectionBase;
 import java.lang.management.ManagementFactory;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -29,6 +33,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class StoreClientTest {
     private static final int SIZE_BYTES = 1 << 20;
     private static final int PATIENCE_MS = 60_000;
+    private static final String ANNOUNCED =
+            "HTTP/1.1 102 Processing\r\n\r\nHTTP/1.1 103 Early Hints\r\n\r\nHTTP/1.1 200 OK\r\ncontent-length: 4\r\n\r\nhere";
 
     private final Vertx stores = Vertx.vertx();
     private final Vertx nodes = Vertx.vertx();
@@ -86,6 +92,23 @@ class StoreClientTest {
     }
 
     @Test
+    void givesUpAnAnswerThatTricklesAndItsConnection() throws TimeoutException {
+        StoreClient client = client(2_000);
+
+        assertThatThrownBy(() -> get(client, "trickling", Intake.buffer(0, SIZE_BYTES)))
+                .isInstanceOfAny(TimeoutException.class, HttpClosedException.class);
+        assertThat(get(client, "missing", Intake.buffer(0, 100)).status()).isEqualTo(404);
+    }
+
+    @Test
+    void waitsForTheAnswerBehindInterimOnes() throws TimeoutException {
+        StoreAnswer answer = get(client(PATIENCE_MS), "announced", Intake.buffer(0, 100));
+
+        assertThat(answer.status()).isEqualTo(200);
+        assertThat(answer.body()).hasToString("here");
+    }
+
+    @Test
     void leavesTheCollectorFarLessThanItReads() throws TimeoutException {
         StoreClient client = client(PATIENCE_MS);
         byte[] lent = new byte[SIZE_BYTES];
@@ -109,6 +132,17 @@ class StoreClientTest {
             }
             case "/bucket/stalled" ->
                 request.response().putHeader("content-length", "" + SIZE_BYTES).write(half);
+            case "/bucket/trickling" -> {
+                request.response().putHeader("content-length", "" + SIZE_BYTES);
+                stores.setPeriodic(100, again -> request.response().write("x"));
+            }
+            case "/bucket/announced" ->
+                ((ConnectionBase) request.connection())
+                        .channel()
+                        .pipeline()
+                        .firstContext()
+                        .writeAndFlush(Unpooled.copiedBuffer(ANNOUNCED, StandardCharsets.US_ASCII))
+                        .addListener(ChannelFutureListener.CLOSE_ON_FAILURE);
             default -> request.response().setStatusCode(404).end("no such key");
         }
     }
