@@ -1,6 +1,7 @@
 package io.millrace.cluster;
 
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 
 /**
@@ -16,6 +17,9 @@ public interface Membership {
 
     /** The highest {@link ChangeKind} that each of them follows, by number; {@link ChangeKind#FIRST} where one does not tell. */
     Map<Integer, Integer> followed();
+
+    /** Nodes that have left and do not run now, as their machines say; of one that is cut off nobody says anything. Blocks for seconds. */
+    Set<Integer> stopped();
 
     /** Has {@code listener} called after every change, on any thread; it must not block. */
     void onChange(Runnable listener);

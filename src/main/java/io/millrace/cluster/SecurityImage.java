@@ -17,6 +17,11 @@ public record SecurityImage(Users users, AccessRules rules, ClientQuotas quotas,
     public static final SecurityImage NONE =
             new SecurityImage(Users.NONE, AccessRules.NONE, ClientQuotas.NONE, DelegationTokens.NONE);
 
+    /** Whether anybody logs in by what is kept here. */
+    public boolean hasLogins() {
+        return !users.credentials().isEmpty() || !tokens.byId().isEmpty();
+    }
+
     SecurityImage with(Users changed) {
         return new SecurityImage(changed, rules, quotas, tokens);
     }

@@ -4,6 +4,7 @@ import io.millrace.node.Foundation.ClusterPart;
 import io.millrace.node.member.BrokerLifecycle;
 import io.millrace.node.member.HeldUpWatch;
 import io.millrace.node.member.MajorityWatch;
+import io.millrace.node.member.RightsInDoubt;
 import io.millrace.node.member.Standstill;
 
 /**
@@ -28,7 +29,15 @@ final class ClusterMember {
         this.majority = new MajorityWatch(part.membership(), metadata.controller(), standstill);
         metadata.tell(majority);
         this.replication = new Replication(node, metadata.controller(), open, part, majority);
-        this.partitions = new NodePartitions(node, metadata, open, replication.partitions());
+        RightsInDoubt rights = new RightsInDoubt(
+                node.vertx(),
+                part.membership(),
+                metadata.controller(),
+                majority,
+                metadata.controller(),
+                node.config().accessControlled());
+        rights.watch();
+        this.partitions = new NodePartitions(node, metadata, open, replication.partitions(), rights);
         HeldUpWatch heldUp = new HeldUpWatch(part.membership(), metadata.controller(), node.clock(), part.leave());
         replication.partitions().whileDiskHangs(heldUp::diskHangs);
         this.lifecycle = new BrokerLifecycle(part.registration());

@@ -1,6 +1,7 @@
 package io.millrace.node;
 
 import io.millrace.cluster.EffectiveConfigs;
+import io.millrace.common.Refusal;
 import io.millrace.config.BrokerConfig;
 import io.millrace.net.SocketWorkers;
 import io.millrace.partition.PartitionHosting;
@@ -8,6 +9,8 @@ import io.millrace.partition.PartitionVerticles;
 import io.millrace.partition.housekeeping.Housekeeping;
 import io.millrace.partition.housekeeping.InstanceScaling;
 import io.millrace.partition.housekeeping.ReplicaMoves;
+import java.util.Optional;
+import java.util.function.Supplier;
 
 /** The partitions of this node, and who owns, opens and tidies them. Confined to the thread that starts the node. */
 final class NodePartitions {
@@ -15,19 +18,26 @@ final class NodePartitions {
     private final NodeMetadata metadata;
     private final OpenPartitions open;
     private final PartitionVerticles owners;
+    private final Supplier<Optional<Refusal>> doubt;
 
-    NodePartitions(NodeBasis node, NodeMetadata metadata, OpenPartitions open, PartitionVerticles owners) {
+    NodePartitions(
+            NodeBasis node,
+            NodeMetadata metadata,
+            OpenPartitions open,
+            PartitionVerticles owners,
+            Supplier<Optional<Refusal>> doubt) {
         this.node = node;
         this.metadata = metadata;
         this.open = open;
         this.owners = owners;
+        this.doubt = doubt;
     }
 
     /** Partitions that no other node copies. */
     static NodePartitions alone(NodeBasis node, NodeMetadata metadata, OpenPartitions open) {
         PartitionVerticles owners = new PartitionVerticles(
                 node.vertx(), node.config(), node.clock(), open.directory(), new SocketWorkers(node.vertx())::on);
-        return new NodePartitions(node, metadata, open, owners);
+        return new NodePartitions(node, metadata, open, owners, Optional::empty);
     }
 
     /** Starts the owners, which have no partition yet. */
@@ -84,6 +94,11 @@ final class NodePartitions {
 
     OpenPartitions open() {
         return open;
+    }
+
+    /** Why they are closed to clients for the moment: users and rules may be others than this node knows. */
+    Supplier<Optional<Refusal>> doubt() {
+        return doubt;
     }
 
     PartitionVerticles owners() {

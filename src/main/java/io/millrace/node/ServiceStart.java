@@ -14,6 +14,7 @@ import io.millrace.partition.waiting.BlockingPool;
 import io.millrace.peer.EventBusPeerCalls;
 import io.millrace.quota.QuotaMeters;
 import io.millrace.service.clients.ClientFigures;
+import io.millrace.service.data.DoubtedFetches;
 import io.millrace.service.data.FetchService;
 import io.millrace.service.data.HostedFetchService;
 import io.millrace.service.data.HostedOffsetService;
@@ -215,8 +216,9 @@ final class ServiceStart {
                         cluster,
                         coordinators.transactions().verification(),
                         schemas,
-                        reserve),
-                fetches,
+                        reserve,
+                        partitions.doubt()),
+                new DoubtedFetches(fetches, partitions.doubt(), vertx),
                 new HostedOffsetService(
                         vertx,
                         directory,

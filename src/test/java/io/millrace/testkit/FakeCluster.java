@@ -9,6 +9,7 @@ import io.millrace.cluster.MetadataChange;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -25,6 +26,7 @@ public final class FakeCluster implements Membership {
     private volatile ClusterState state = ClusterState.empty(-1);
     private final Map<Integer, UUID> members = new ConcurrentHashMap<>();
     private final Map<Integer, Integer> followed = new ConcurrentHashMap<>();
+    private final Set<Integer> stopped = ConcurrentHashMap.newKeySet();
     private final List<Store> stores = new CopyOnWriteArrayList<>();
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
 
@@ -40,6 +42,7 @@ public final class FakeCluster implements Membership {
     }
 
     public void join(int nodeId, UUID incarnation) {
+        stopped.remove(nodeId);
         members.put(nodeId, incarnation);
         listeners.forEach(Runnable::run);
     }
@@ -47,6 +50,17 @@ public final class FakeCluster implements Membership {
     public void leave(int nodeId) {
         members.remove(nodeId);
         listeners.forEach(Runnable::run);
+    }
+
+    /** A node leaves, and its machine says that it does not run. */
+    public void stop(int nodeId) {
+        stopped.add(nodeId);
+        leave(nodeId);
+    }
+
+    @Override
+    public Set<Integer> stopped() {
+        return Set.copyOf(stopped);
     }
 
     @Override

@@ -89,7 +89,8 @@ public final class HostedNode implements AutoCloseable {
                 () -> image,
                 transactions,
                 RecordGuard.NONE,
-                new DiskReserve());
+                new DiskReserve(),
+                Optional::empty);
         fetch = new HostedFetchService(
                 vertx,
                 SystemClock.INSTANCE,

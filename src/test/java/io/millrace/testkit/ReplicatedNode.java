@@ -134,7 +134,8 @@ public final class ReplicatedNode {
                 () -> image,
                 new FakeVerification(),
                 RecordGuard.NONE,
-                disks.reserve());
+                disks.reserve(),
+                Optional::empty);
     }
 
     private void wakeOwners() {

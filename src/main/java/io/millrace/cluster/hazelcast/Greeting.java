@@ -2,6 +2,7 @@ package io.millrace.cluster.hazelcast;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -37,6 +38,16 @@ enum Greeting {
             return tls.isPresent() ? secretly(socket, address, tls.get()) : on(socket);
         } catch (IOException silent) {
             return SILENT;
+        }
+    }
+
+    /** Whether a machine says that nobody listens at a port of its. */
+    static boolean findsNobodyAt(InetSocketAddress address) {
+        try (Socket socket = new Socket()) {
+            socket.connect(address, ANSWER_WITHIN_MS);
+            return false;
+        } catch (IOException failed) {
+            return failed instanceof ConnectException;
         }
     }
 

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,6 +26,9 @@ final class HazelcastMembership implements Membership, MembershipListener {
     private final Cluster cluster;
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     private final Set<InetSocketAddress> departed = ConcurrentHashMap.newKeySet();
+
+    /** Where each node was when it left last. */
+    private final Map<Integer, InetSocketAddress> leftAt = new ConcurrentHashMap<>();
 
     HazelcastMembership(Cluster cluster) {
         this.cluster = cluster;
@@ -110,6 +114,15 @@ final class HazelcastMembership implements Membership, MembershipListener {
         listeners.add(listener);
     }
 
+    @Override
+    public Set<Integer> stopped() {
+        Set<Integer> members = members().keySet();
+        return leftAt.entrySet().stream()
+                .filter(left -> !members.contains(left.getKey()) && Greeting.findsNobodyAt(left.getValue()))
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
+    }
+
     /** Where those were that left, unless one is there again. */
     Set<InetSocketAddress> departed() {
         return Set.copyOf(departed);
@@ -127,6 +140,8 @@ final class HazelcastMembership implements Membership, MembershipListener {
     @Override
     public void memberRemoved(MembershipEvent event) {
         departed.add(event.getMember().getSocketAddress());
+        nodeIdOf(event.getMember())
+                .ifPresent(nodeId -> leftAt.put(nodeId, event.getMember().getSocketAddress()));
         log.info(
                 "Node {} left",
                 nodeIdOf(event.getMember()).map(Object::toString).orElse("?"));

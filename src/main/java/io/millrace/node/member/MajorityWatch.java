@@ -41,6 +41,11 @@ public final class MajorityWatch implements ImageListener, Supplier<Optional<Ref
         return seen.isEmpty() && standstill.isRecent() ? Optional.of(STOOD_STILL) : seen;
     }
 
+    /** Whether it sees no majority. */
+    boolean isSeparated() {
+        return refusal.isPresent();
+    }
+
     /** Runs a task, the latest given only, whenever this node is found to be separated, and now if it is. */
     void whenSeparated(Runnable task) {
         whenSeparated =

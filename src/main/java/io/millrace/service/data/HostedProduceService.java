@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Appends to the partitions this node hosts. Thread-safe because it has no state of its own. */
 public final class HostedProduceService implements ProduceService {
@@ -33,6 +34,7 @@ public final class HostedProduceService implements ProduceService {
     private final TransactionVerification coordinators;
     private final GuardedAppends guarded;
     private final DiskReserve reserve;
+    private final Supplier<Optional<Refusal>> doubt;
 
     /**
      * A service over the partitions of {@code directory}.
@@ -40,6 +42,7 @@ public final class HostedProduceService implements ProduceService {
      * @param coordinators asked before the first append of a transaction
      * @param guard asked before every append to a topic that wants its records looked at
      * @param reserve what is kept free on the disks
+     * @param doubt why users and rules may be others than this node knows; empty as a rule
      */
     public HostedProduceService(
             Vertx vertx,
@@ -49,7 +52,8 @@ public final class HostedProduceService implements ProduceService {
             ClusterView cluster,
             TransactionVerification coordinators,
             RecordGuard guard,
-            DiskReserve reserve) {
+            DiskReserve reserve,
+            Supplier<Optional<Refusal>> doubt) {
         this.vertx = vertx;
         this.clock = clock;
         this.verticles = verticles;
@@ -57,6 +61,7 @@ public final class HostedProduceService implements ProduceService {
         this.coordinators = coordinators;
         this.guarded = new GuardedAppends(guard);
         this.reserve = reserve;
+        this.doubt = doubt;
     }
 
     @Override
@@ -90,10 +95,13 @@ public final class HostedProduceService implements ProduceService {
 
     private void submit(Context caller, AppendBatch batch, int slot, AppendCommand command) {
         Optional<HostedPartition> hosted = lookup.hosted(command.topicId(), command.topic(), command.partition());
+        Optional<Refusal> doubted = doubt.get();
         if (hosted.isEmpty()) {
             batch.refuse(slot, lookup.absence(command.topicId(), command.topic(), command.partition()));
         } else if (InternalTopics.contains(hosted.get().topicPartition().topic())) {
             batch.refuse(slot, notForClients(hosted.get().topicPartition()));
+        } else if (doubted.isPresent()) {
+            hosted.get().refuse(batch, slot, command.records(), doubted.get());
         } else if (reserve.isScarce() && !hasRoom(hosted.get())) {
             reserve.countRefused();
             hosted.get().refuse(batch, slot, command.records(), noRoom(hosted.get()));

@@ -46,7 +46,8 @@ class GuardedAppendsTest {
                 node::publishedImage,
                 node.transactions,
                 (name, records, checks) -> verdicts.remove(),
-                new DiskReserve());
+                new DiskReserve(),
+                Optional::empty);
         producer = node.vertx.getOrCreateContext();
         topic = node.createTopic("checked", 1, Map.of("confluent.value.schema.validation", "true"));
     }

@@ -1,0 +1,62 @@
+package io.millrace.fault;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.millrace.testkit.Await;
+import io.millrace.testkit.HttpProbe;
+import io.millrace.testkit.HttpProbe.Answer;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A node with rules that may be old keeps its records to itself, also those of a partition that needs no other node. */
+@Tag("fault")
+class StaleRightsIT {
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final String DOUBT = "users and rules may have changed";
+
+    @Test
+    void aNodeServesRecordsAsTheSurvivorAndNotWhileItIsCutOff(@TempDir Path home) throws Exception {
+        try (FaultCluster cluster = FaultCluster.start(home, 3, 1, Set.of())) {
+            cluster.createTopics(new NewTopic("secret", Map.of(0, List.of(1))));
+            HttpProbe first = new HttpProbe(cluster.node(1).http());
+            first.produceNumbers("secret", 0, 1);
+
+            for (int other : cluster.othersThan(1)) {
+                cluster.networks().cut(1, other);
+                cluster.networks().cut(other, 1);
+            }
+            Await.until("it reads no more", PATIENCE, () -> read(first).body().contains(DOUBT));
+            Await.passing(Duration.ofSeconds(3));
+            assertThat(read(first).status()).isEqualTo(503);
+            assertThat(write(first).body()).contains(DOUBT);
+
+            for (int other : cluster.othersThan(1)) {
+                cluster.networks().mend(1, other);
+                cluster.networks().mend(other, 1);
+            }
+            Await.until("it reads again", PATIENCE, () -> read(first).status() == 200);
+            cluster.awaitFullIsr();
+
+            cluster.node(2).kill();
+            cluster.node(3).kill();
+            Await.passing(Duration.ofSeconds(8));
+            Answer alone = Await.until("the survivor reads", PATIENCE, () -> read(first), said -> said.status() == 200);
+            assertThat(alone.array()).hasSize(1);
+        }
+    }
+
+    private static Answer read(HttpProbe node) {
+        return node.get("/topics/secret/partitions/0/records?offset=0&timeout=100");
+    }
+
+    private static Answer write(HttpProbe node) {
+        return node.postKafka("/topics/secret", "json", "{\"records\":[{\"value\":1}]}");
+    }
+}
