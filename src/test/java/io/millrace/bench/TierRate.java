@@ -46,7 +46,10 @@ public final class TierRate {
     private static final int TURN_SECONDS = 3;
     private static final Duration BETWEEN_TURNS = Duration.ofMillis(400);
 
-    /** Records that are read for each of the two comparisons. */
+    /** Until the compiler in the process that measures has done its work, that process mostly waits for itself. */
+    private static final Duration WARMING = Duration.ofSeconds(90);
+
+    /** Records that are read from elsewhere, to compare. */
     private static final long COMPARED = 3_000_000;
 
     private static final int READ_PER_SECOND = 105_000;
@@ -104,14 +107,14 @@ public final class TierRate {
                     .all()
                     .get();
             fill();
-            beside("a reader from the disk", Math.min(COMPARED, records));
+            read("the disk", Math.min(COMPARED, records));
             upload(admin);
             long onDisk = admin.listOffsets(Map.of(LOAD, OffsetSpec.earliestLocal()))
                     .partitionResult(LOAD)
                     .get()
                     .offset();
             beside("a reader from the object store", onDisk); // First: the node has not run this code yet.
-            read(onDisk);
+            read("the store", onDisk);
         }
     }
 
@@ -121,7 +124,7 @@ public final class TierRate {
      */
     private void besides(String whose, long wanted, Source source) throws Exception {
         try (SteadyProducer producer = new SteadyProducer(node.bootstrap(), "beside")) {
-            Await.passing(Duration.ofSeconds(4L * TURN_SECONDS));
+            Await.passing(WARMING);
             long count = 0;
             double readingSeconds = 0;
             while (count < wanted) {
@@ -129,13 +132,12 @@ public final class TierRate {
                 Await.passing(Duration.ofSeconds(TURN_SECONDS));
                 producer.during("beside");
                 long beganNanos = System.nanoTime();
-                long read = 0;
-                while (since(beganNanos) < TURN_SECONDS && count + read < wanted) {
-                    read += source.next();
-                    long earlyMs = (long) ((read / (double) READ_PER_SECOND - since(beganNanos)) * 1_000);
+                while (since(beganNanos) < TURN_SECONDS && count < wanted) {
+                    count += source.next();
+                    double dueSeconds = count / (double) READ_PER_SECOND;
+                    long earlyMs = (long) ((dueSeconds - readingSeconds - since(beganNanos)) * 1_000);
                     Await.passing(Duration.ofMillis(Math.max(0, earlyMs)));
                 }
-                count += read;
                 readingSeconds += since(beganNanos);
                 producer.during("between");
                 Await.passing(BETWEEN_TURNS);
@@ -235,7 +237,7 @@ public final class TierRate {
                         > pending - 2L * 67_108_864 / RECORD_BYTES);
     }
 
-    private void read(long to) {
+    private void read(String from, long to) {
         double before = cpuSeconds();
         long beganNanos = System.nanoTime();
         try (KafkaConsumer<byte[], byte[]> consumer = Clients.bytesConsumer(node.bootstrap(), Map.of())) {
@@ -245,7 +247,7 @@ public final class TierRate {
                 consumer.poll(Duration.ofMillis(500));
             }
         }
-        tell("read from the store", to, beganNanos, before);
+        tell("read from " + from, to, beganNanos, before);
     }
 
     private void tell(String what, long count, long beganNanos, double cpuBefore) {
