@@ -90,6 +90,8 @@ class ArchitectureTest {
     static final ArchRule nettyStaysInTheSockets = noClasses()
             .that()
             .resideOutsideOfPackages("io.millrace.net..", "io.millrace.protocol..", "io.millrace.http.server..")
+            .and()
+            .doNotHaveFullyQualifiedName("io.millrace.store.s3.AnswerTap") // Is part of the sockets to a store.
             .should()
             .dependOnClassesThat()
             .resideInAPackage("io.netty..");

@@ -1,20 +1,21 @@
 package io.millrace.store.s3;
 
 import io.millrace.common.Courtesy;
-import io.millrace.net.http.AnswerTap;
 import io.vertx.core.buffer.Buffer;
 import java.nio.ByteBuffer;
+import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Where the bytes of one answer go: into an array that somebody lent, when the store did what it was asked, else into a buffer. Thread-safe
- * because it is locked: the thread of a connection fills it, and that of the request ends it.
+ * Where the bytes of one answer go: into an array that somebody lent, when the store did what it was asked, else into a buffer. The thread of
+ * a connection fills it and that of the request ends it, so the two exclude each other; what came is read once the answer is whole.
  */
-final class Intake implements AnswerTap.Sink {
+final class Intake {
     private final byte[] lent;
     private final int lentBytes;
     private final int maxBytes;
     private final Buffer buffer;
     private final Courtesy courtesy = new Courtesy();
+    private final ReentrantLock lock = new ReentrantLock();
     private boolean isLent;
     private boolean over;
     private int count;
@@ -40,14 +41,22 @@ final class Intake implements AnswerTap.Sink {
         return new Intake(lent, lentBytes, 0, maxErrorBytes);
     }
 
-    @Override
-    public synchronized void begin(int status) {
+    /** The answer begins. */
+    void begin(int status) {
         isLent = lentBytes > 0 && status / 100 == 2;
     }
 
     /** Takes the next bytes; false when they are too many. */
-    @Override
-    public synchronized boolean take(ByteBuffer part) {
+    boolean take(ByteBuffer part) {
+        lock.lock();
+        try {
+            return takeLocked(part);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private boolean takeLocked(ByteBuffer part) {
         if (over) {
             return true; // Whoever lent the array uses it for something else by now.
         }
@@ -65,22 +74,27 @@ final class Intake implements AnswerTap.Sink {
         return true;
     }
 
-    synchronized int maxBytes() {
+    int maxBytes() {
         return isLent ? lentBytes : maxBytes;
     }
 
     /** What came and was not for the lent array. */
-    synchronized Buffer rest() {
+    Buffer rest() {
         return buffer;
     }
 
     /** Bytes that came. */
-    synchronized int count() {
+    int count() {
         return count;
     }
 
     /** Takes nothing more, whatever still comes. */
-    synchronized void end() {
-        over = true;
+    void end() {
+        lock.lock();
+        try {
+            over = true;
+        } finally {
+            lock.unlock();
+        }
     }
 }

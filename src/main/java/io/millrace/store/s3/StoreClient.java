@@ -1,7 +1,6 @@
 package io.millrace.store.s3;
 
 import io.millrace.common.Clock;
-import io.millrace.net.http.AnswerTap;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;

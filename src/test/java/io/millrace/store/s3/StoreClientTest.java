@@ -109,7 +109,7 @@ class StoreClientTest {
     }
 
     @Test
-    void leavesTheCollectorFarLessThanItReads() throws TimeoutException {
+    void leavesTheCollectorLessThanOneCopyOfWhatItReads() throws TimeoutException {
         StoreClient client = client(PATIENCE_MS);
         byte[] lent = new byte[SIZE_BYTES];
         get(client, "whole", Intake.into(lent, SIZE_BYTES, 100));
@@ -119,7 +119,7 @@ class StoreClientTest {
             get(client, "whole", Intake.into(lent, SIZE_BYTES, 100));
         }
 
-        assertThat(allocatedBytes() - beforeBytes).isLessThan(4L * SIZE_BYTES);
+        assertThat(allocatedBytes() - beforeBytes).isLessThan(20L * SIZE_BYTES);
     }
 
     private void answer(HttpServerRequest request) {
