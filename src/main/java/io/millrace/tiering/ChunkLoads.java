@@ -11,17 +11,15 @@ import io.millrace.store.ObjectSums;
 import io.millrace.store.SegmentTail;
 import io.millrace.store.StoredSegment;
 import io.millrace.store.UnreadableObjectException;
+import io.millrace.store.s3.ObjectStore;
 import io.millrace.store.s3.StoreFailure;
 import io.millrace.tiering.ReadCache.Place;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -38,13 +36,17 @@ final class ChunkLoads {
     /** Chunks on their way, of 4 MB each: what they may take of the memory. */
     private static final int MOST_UNDER_WAY = 8;
 
+    /** Those beside them that did not come at once, and may hang for minutes. */
+    private static final int MOST_SLOW = 4;
+
     /** Chunks that wait for their turn; readers of more wait as long as they like, and ask again. */
     private static final int MOST_WAITING = 10_000;
 
     /** Ends of objects that are kept, of some KB each. */
     private static final int MOST_TAILS = 2_000;
 
-    private final Context control;
+    private final ChunkTurns turns;
+    private final ChunkTurns secondTurns;
     private final StoreAccess store;
     private final StoreTraffic traffic;
     private final ReadCache cache;
@@ -58,9 +60,6 @@ final class ChunkLoads {
 
     private final ChunkRoom room = new ChunkRoom(MOST_UNDER_WAY);
 
-    private final Deque<Promise<Void>> waiting = new ArrayDeque<>();
-
-    private int chunksUnderWay;
     private Future<?> lastWritten = Future.succeededFuture();
     private long nextFile;
 
@@ -84,7 +83,8 @@ final class ChunkLoads {
             BlockingPool files,
             Path directory,
             Context control) {
-        this.control = control;
+        this.turns = new ChunkTurns(control, MOST_UNDER_WAY);
+        this.secondTurns = new ChunkTurns(control, MOST_SLOW);
         this.store = store;
         this.traffic = traffic;
         this.cache = cache;
@@ -224,46 +224,29 @@ final class ChunkLoads {
         if (here.isPresent()) {
             return Future.succeededFuture(here.get());
         }
-        if (!underWay.containsKey(place) && waiting.size() >= MOST_WAITING) {
+        if (!underWay.containsKey(place) && turns.waiting() + secondTurns.waiting() >= MOST_WAITING) {
             return Future.failedFuture(new BusyException());
         }
-        return once(place, () -> turn().compose(now -> download(place, wanted)).onComplete(done -> passTurnOn()));
+        return once(
+                place,
+                () -> traffic.fetches()
+                        .count(
+                                wanted.sizeBytes(),
+                                store.ask(
+                                        hasty -> turns.run(() -> download(hasty, place, wanted)),
+                                        patient -> secondTurns.run(() -> download(patient, place, wanted)))));
     }
 
     /** Whether a chunk that is wanted now has to wait for others. */
     boolean isBusy() {
-        return chunksUnderWay >= MOST_UNDER_WAY;
+        return turns.isBusy();
     }
 
-    private Future<Void> turn() {
-        if (!isBusy()) {
-            chunksUnderWay++;
-            return Future.succeededFuture();
-        }
-        Promise<Void> turn = Promise.promise();
-        waiting.add(turn);
-        return turn.future();
-    }
-
-    /** In a task of its own: thousands that fail at once, as in a node that stops, would else call each other. */
-    private void passTurnOn() {
-        Promise<Void> next = waiting.poll();
-        if (next == null) {
-            chunksUnderWay--;
-        } else {
-            control.runOnContext(later -> next.complete());
-        }
-    }
-
-    private Future<StoredChunk> download(Place place, SegmentTail.Chunk wanted) {
-        int sizeBytes = wanted.sizeBytes();
+    private Future<StoredChunk> download(ObjectStore from, Place place, SegmentTail.Chunk wanted) {
         Path file = directory.resolve(nextFile++ + ".chunk");
-        byte[] bytes = room.take(sizeBytes);
-        return traffic.fetches()
-                .count(
-                        sizeBytes,
-                        store.ask(open -> open.read(place.object(), place.position(), sizeBytes, bytes))
-                                .compose(read -> next(() -> keep(place, wanted, bytes, file))))
+        byte[] bytes = room.take(wanted.sizeBytes());
+        return from.read(place.object(), place.position(), wanted.sizeBytes(), bytes)
+                .compose(read -> next(() -> keep(place, wanted, bytes, file)))
                 .onComplete(done -> room.giveBack(bytes));
     }
 

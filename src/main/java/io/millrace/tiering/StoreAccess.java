@@ -18,20 +18,47 @@ final class StoreAccess {
     private static final int MAX_LIST_BYTES = 64 << 20;
 
     private final ObjectStore store;
+    private final Optional<ObjectStore> hasty;
     private final Supplier<ObjectNames> names;
     private final StoreHealth health;
     private final StoreTrial trial;
 
     StoreAccess(ObjectStore store, Supplier<ObjectNames> names, StoreHealth health, StoreTrial trial) {
+        this(store, Optional.empty(), names, health, trial);
+    }
+
+    private StoreAccess(
+            ObjectStore store,
+            Optional<ObjectStore> hasty,
+            Supplier<ObjectNames> names,
+            StoreHealth health,
+            StoreTrial trial) {
         this.store = store;
+        this.hasty = hasty;
         this.names = names;
         this.health = health;
         this.trial = trial;
     }
 
+    /**
+     * The same, but each question goes first over connections that are soon given up. What hangs then waits beside its like, and holds up
+     * nothing that the store answers.
+     */
+    StoreAccess firstOver(ObjectStore hastyStore) {
+        return new StoreAccess(store, Optional.of(hastyStore), names, health, trial);
+    }
+
     /** Asks the store, and takes note of how it is. A failure is about the store, or about one object where others can be used. */
     <T> Future<T> ask(Function<ObjectStore, Future<T>> question) {
-        return question.apply(store)
+        return ask(question, question);
+    }
+
+    /** The same, for one who asks in haste in one way and with patience in another. */
+    <T> Future<T> ask(Function<ObjectStore, Future<T>> inHaste, Function<ObjectStore, Future<T>> withPatience) {
+        return hasty.map(first -> inHaste.apply(first)
+                        .recover(cause ->
+                                StoreFailure.temporary(cause) ? withPatience.apply(store) : Future.failedFuture(cause)))
+                .orElseGet(() -> withPatience.apply(store))
                 .onSuccess(answer -> {
                     if (health.trouble().isPresent()) {
                         trial.run(); // It may do some things and not others.
@@ -46,11 +73,14 @@ final class StoreAccess {
             health.failed(cause);
             return Future.failedFuture(cause);
         }
-        return trial.run()
-                .transform(tried -> Future.failedFuture(
-                        tried.succeeded()
-                                ? alone.get()
-                                : tried.cause() instanceof StoreFailure ? tried.cause() : cause));
+        return trial.run().transform(tried -> {
+            if (tried.succeeded()) {
+                return Future.failedFuture(alone.get());
+            }
+            Throwable ofStore = tried.cause() instanceof StoreFailure ? tried.cause() : cause;
+            health.failed(ofStore);
+            return Future.failedFuture(ofStore);
+        });
     }
 
     String folder(TierKey partition) {

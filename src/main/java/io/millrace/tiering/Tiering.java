@@ -55,7 +55,12 @@ public final class Tiering {
     private static final int UPLOAD_CONNECTIONS = 8;
     private static final int READ_CONNECTIONS = 16;
     private static final int UPLOAD_ATTEMPTS = 5;
-    private static final int READ_ATTEMPTS = 3;
+
+    /** In haste, and as many with patience. */
+    private static final int READ_ATTEMPTS = 2;
+
+    /** A read that is silent for so long is better sent again on another connection. */
+    private static final int HASTE_MS = 3_000;
 
     /** Of the disk, what is read from the store takes a tenth at most. */
     private static final int CACHE_SHARE = 10;
@@ -65,6 +70,7 @@ public final class Tiering {
     private final StoreCredentials credentials;
     private final ObjectStore uploads;
     private final ObjectStore downloads;
+    private final ObjectStore slowDownloads;
     private final StoreAccess access;
     private final StoreHealth health;
     private final StoreTrial trial;
@@ -117,15 +123,10 @@ public final class Tiering {
                         UPLOAD_ATTEMPTS,
                         pace(() -> inForce.get().copyBytesPerSecond())),
                 ports.clock());
-        this.downloads = new ObjectStore(
-                ports.vertx(),
-                settings(
-                        config,
-                        credentials,
-                        READ_CONNECTIONS,
-                        READ_ATTEMPTS,
-                        pace(() -> inForce.get().fetchBytesPerSecond())),
-                ports.clock());
+        StoreSettings reading = settings(
+                config, credentials, READ_CONNECTIONS, READ_ATTEMPTS, pace(() -> inForce.get().fetchBytesPerSecond()));
+        this.downloads = new ObjectStore(ports.vertx(), reading, ports.clock(), HASTE_MS);
+        this.slowDownloads = new ObjectStore(ports.vertx(), reading, ports.clock());
         Supplier<ObjectNames> names =
                 () -> new ObjectNames(config.prefix(), ports.cluster().image().clusterId());
         this.trial = new StoreTrial(
@@ -143,8 +144,8 @@ public final class Tiering {
                 () -> names.get().processes(ports.nodeId()),
                 HexFormat.of().toHexDigits(ports.random().nextLong()),
                 ports.clock());
-        ChunkLoads loads = new ChunkLoads(
-                new StoreAccess(downloads, names, health, trial), traffic, cache, files, directory, control);
+        StoreAccess forReads = new StoreAccess(slowDownloads, names, health, trial).firstOver(downloads);
+        ChunkLoads loads = new ChunkLoads(forReads, traffic, cache, files, directory, control);
         this.reads = new TieredReads(loads, new Holes(ports.clock()), ports.vertx(), control, files);
         TierTools tools = new TierTools(
                 ports.nodeId(),
@@ -229,7 +230,7 @@ public final class Tiering {
         control.runOnContext(ignored -> twins.stop().onComplete(done -> left.complete()));
         return left.future()
                 .timeout(FAREWELL_SECONDS, TimeUnit.SECONDS)
-                .transform(done -> Future.join(uploads.close(), downloads.close()))
+                .transform(done -> Future.join(uploads.close(), downloads.close(), slowDownloads.close()))
                 .transform(closed -> ended.timeout(STOP_SECONDS, TimeUnit.SECONDS))
                 .transform(done -> files.drain());
     }

@@ -14,6 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 
 /**
  * Stands in front of an object store and lets requests go wrong as a test wants it. Thread-safe: what is to happen is asked
@@ -31,6 +32,7 @@ public final class FaultyStore implements AutoCloseable {
     private final Map<StoreFault, AtomicInteger> happened = new ConcurrentHashMap<>();
     private final AtomicLong latencyMs = new AtomicLong();
     private volatile BiFunction<String, String, StoreFault> faults = (method, path) -> StoreFault.NONE;
+    private volatile Predicate<HttpServerRequest> hangs = request -> false;
 
     /** Begins to pass requests on to the store at a port of loopback. */
     public FaultyStore(int storePort) {
@@ -57,6 +59,11 @@ public final class FaultyStore implements AutoCloseable {
         faults = choice;
     }
 
+    /** From here on some requests get no answer, and keep their connections. */
+    public void hang(Predicate<HttpServerRequest> which) {
+        hangs = which;
+    }
+
     /** How long each request is under way beside what the store takes. */
     public void latencyMs(long each) {
         latencyMs.set(each);
@@ -68,6 +75,9 @@ public final class FaultyStore implements AutoCloseable {
     }
 
     private void take(HttpServerRequest request, Buffer body) {
+        if (hangs.test(request)) {
+            return;
+        }
         StoreFault fault = faults.apply(request.method().name(), request.path());
         happened.computeIfAbsent(fault, first -> new AtomicInteger()).incrementAndGet();
         switch (fault) {

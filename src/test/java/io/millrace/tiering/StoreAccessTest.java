@@ -32,17 +32,7 @@ class StoreAccessTest {
     private final FaultyStore faulty = new FaultyStore(memory.port());
     private final ManualClock clock = new ManualClock(1_000_000);
     private final StoreHealth health = new StoreHealth(clock);
-    private final ObjectStore store = new ObjectStore(
-            vertx,
-            new StoreSettings(
-                    new StoreAddress(URI.create(faulty.url()), "us-east-1", StoreServer.BUCKET, true),
-                    () -> new Credentials("", Secret.NONE, Secret.NONE),
-                    Checksums.NONE,
-                    StoreSettings.PART_BYTES,
-                    1,
-                    1,
-                    Pace.FREE),
-            clock);
+    private final ObjectStore store = storeAt(faulty.url());
     private final StoreAccess access = new StoreAccess(
             store, () -> new ObjectNames("", "cluster"), health, new StoreTrial(store, () -> "check", health));
 
@@ -57,6 +47,20 @@ class StoreAccessTest {
         vertx.close().await();
         faulty.close();
         memory.close();
+    }
+
+    private ObjectStore storeAt(String url) {
+        return new ObjectStore(
+            vertx,
+            new StoreSettings(
+                    new StoreAddress(URI.create(url), "us-east-1", StoreServer.BUCKET, true),
+                    () -> new Credentials("", Secret.NONE, Secret.NONE),
+                    Checksums.NONE,
+                    StoreSettings.PART_BYTES,
+                    1,
+                    1,
+                    Pace.FREE),
+            clock);
     }
 
     private void failsAlone(String word) {
@@ -84,6 +88,31 @@ class StoreAccessTest {
         memory.forbid((method, key) -> false);
         faulty.faults((method, path) -> path.endsWith("one") ? StoreFault.BROKEN : StoreFault.NONE);
         failsAlone("500");
+    }
+
+    @Test
+    void anObjectThatAloneGetsNoAnswerIsNoTroubleOfTheStore() {
+        faulty.faults((method, path) -> path.endsWith("one") ? StoreFault.CUT : StoreFault.NONE);
+        failsAlone("no whole answer");
+
+        faulty.faults((method, path) -> StoreFault.CUT);
+        assertThatThrownBy(() -> access.ask(open -> open.read("one", 8, 2)).await())
+                .matches(failure -> !StoreFailure.ofObject(failure));
+        assertThat(health.trouble()).isPresent();
+    }
+
+    @Test
+    void anAnswerWithoutALengthThatBreaksOffSaysNothingOfTheObject() {
+        int port = vertx.createNetServer()
+                .connectHandler(socket -> socket.handler(
+                        request -> socket.end(Buffer.buffer("HTTP/1.1 206 Partial Content\r\n\r\n8"))))
+                .listen(0, "127.0.0.1")
+                .await()
+                .actualPort();
+
+        assertThatThrownBy(() -> storeAt("http://127.0.0.1:" + port).read("one", 8, 2).await())
+                .matches(StoreFailure::temporary)
+                .hasMessageContaining("does not answer to the end");
     }
 
     @Test

@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -305,6 +306,34 @@ class UnreadableRecordsTest {
         faulty.faults((method, path) -> StoreFault.NONE);
         awaitWell();
         isRead(0);
+    }
+
+    @Test
+    void chunksThatHangHoldUpNoOthers() {
+        write();
+        write();
+        Await.until("files went", () -> hosted().log().logStartOffset() > 2 * RECORDS);
+        List<String> keys = objects();
+        List<String> hanging = keys.subList(0, 10);
+        AtomicInteger hung = new AtomicInteger();
+        faulty.hang(request -> hanging.stream().anyMatch(request.path()::endsWith)
+                && request.getHeader("range").startsWith("bytes=0-")
+                && hung.incrementAndGet() > 0);
+        hanging.forEach(key -> assertThat(read(baseOffset(key), 1)).isEqualTo(Outcome.done(0)));
+        Await.until("all turns are taken", () -> hung.get() >= 8);
+
+        assertThat(read(baseOffset(keys.get(11)), 20_000)).isNotEqualTo(Outcome.done(0));
+        assertThat(tiering.health().trouble()).isEmpty();
+    }
+
+    @Test
+    void asksAgainSoonWhereAConnectionHasFallenSilent() {
+        AtomicInteger asked = new AtomicInteger();
+        String key = objects().get(0);
+        faulty.hang(request -> request.path().endsWith(key) && asked.incrementAndGet() == 1);
+
+        assertThat(read(0, 20_000)).isNotEqualTo(Outcome.done(0));
+        assertThat(failedReads()).isZero();
     }
 
     @Test

@@ -48,12 +48,16 @@ final class Intake {
 
     /** Takes the next bytes; false when they are too many. */
     boolean take(ByteBuffer part) {
+        int length = part.remaining();
+        boolean fits;
         lock.lock();
         try {
-            return takeLocked(part);
+            fits = takeLocked(part);
         } finally {
             lock.unlock();
         }
+        courtesy.after(length);
+        return fits;
     }
 
     private boolean takeLocked(ByteBuffer part) {
@@ -66,7 +70,6 @@ final class Intake {
         }
         if (isLent) {
             part.get(lent, count, length);
-            courtesy.after(length);
         } else {
             buffer.setBytes(count, part.slice());
         }

@@ -33,9 +33,14 @@ public final class ObjectStore {
     private volatile boolean closed;
 
     public ObjectStore(Vertx vertx, StoreSettings settings, Clock clock) {
+        this(vertx, settings, clock, SILENCE_MS);
+    }
+
+    /** One that gives a request up after {@code silenceMs} of silence, or five times that in all. */
+    public ObjectStore(Vertx vertx, StoreSettings settings, Clock clock, int silenceMs) {
         this.vertx = vertx;
         this.settings = settings;
-        this.client = new StoreClient(vertx, settings, clock, SILENCE_MS);
+        this.client = new StoreClient(vertx, settings, clock, silenceMs);
     }
 
     /** An object with its size, and when the store took it, in the store's words. */
@@ -241,7 +246,7 @@ public final class ObjectStore {
         }
         return client.send(request, body, intake)
                 .recover(failed -> Future.failedFuture(
-                        failed instanceof FileSystemException gone ? gone : StoreErrors.silent(address(), failed)))
+                        failed instanceof FileSystemException gone ? gone : StoreErrors.silent(address(), request, failed)))
                 .compose(answer -> answer.done()
                         ? Future.succeededFuture(answer)
                         : Future.failedFuture(StoreErrors.of(address(), request, answer)));
@@ -250,11 +255,7 @@ public final class ObjectStore {
     /** The same request sent twice does no harm: what a key names never changes. */
     private Future<StoreAnswer> again(Supplier<Future<StoreAnswer>> attempt, int number) {
         return attempt.get().recover(failed -> {
-            boolean last = closed
-                    || number >= settings.attempts()
-                    || !(failed instanceof StoreFailure said)
-                    || said.kind() != Kind.TEMPORARY;
-            if (last) {
+            if (closed || number >= settings.attempts() || !StoreFailure.temporary(failed)) {
                 return Future.failedFuture(failed);
             }
             Promise<StoreAnswer> later = Promise.promise();

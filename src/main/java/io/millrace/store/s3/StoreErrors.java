@@ -119,8 +119,18 @@ final class StoreErrors {
                 "The object store (" + address + ") does not answer to the end: its connection ended or fell silent.");
     }
 
-    /** For a request that got no answer. */
-    static StoreFailure silent(StoreAddress address, Throwable cause) {
+    /** For a request that got no answer. A store may hang on some objects alone, as Ceph does while the disks that have them are away. */
+    static StoreFailure silent(StoreAddress address, StoreRequest request, Throwable cause) {
+        StoreFailure failure = silent(address, cause);
+        boolean readsObject =
+                request.method().equals(HttpMethod.GET) && !request.key().isEmpty();
+        return readsObject && !(cause instanceof StoreFailure)
+                ? failure.unlessAlone("The object " + request.key() + " in " + address
+                        + " is one that the store does not read, unlike others: no whole answer comes.")
+                : failure;
+    }
+
+    private static StoreFailure silent(StoreAddress address, Throwable cause) {
         if (cause instanceof HttpClosedException) {
             return brokeOff(address);
         }

@@ -64,6 +64,11 @@ public final class StoreFailure extends RuntimeException {
         return failure instanceof StoreFailure said && said.kind == Kind.MISSING;
     }
 
+    /** Whether a failure may be gone the next time. */
+    public static boolean temporary(Throwable failure) {
+        return failure instanceof StoreFailure said && said.kind == Kind.TEMPORARY;
+    }
+
     /** Whether a failure is about one object, and says nothing about the store. */
     public static boolean ofObject(Throwable failure) {
         return failure instanceof StoreFailure said && said.ofObject;
