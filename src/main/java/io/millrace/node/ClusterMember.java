@@ -31,6 +31,7 @@ final class ClusterMember {
         this.replication = new Replication(node, metadata.controller(), open, part, majority);
         RightsInDoubt rights = new RightsInDoubt(
                 node.vertx(),
+                node.clock(),
                 part.membership(),
                 metadata.controller(),
                 majority,

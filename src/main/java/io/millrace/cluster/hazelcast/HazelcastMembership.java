@@ -7,6 +7,7 @@ import com.hazelcast.cluster.MembershipListener;
 import io.millrace.cluster.ChangeKind;
 import io.millrace.cluster.Membership;
 import java.net.InetSocketAddress;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +26,6 @@ final class HazelcastMembership implements Membership, MembershipListener {
 
     private final Cluster cluster;
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
-    private final Set<InetSocketAddress> departed = ConcurrentHashMap.newKeySet();
 
     /** Where each node was when it left last. */
     private final Map<Integer, InetSocketAddress> leftAt = new ConcurrentHashMap<>();
@@ -125,12 +125,13 @@ final class HazelcastMembership implements Membership, MembershipListener {
 
     /** Where those were that left, unless one is there again. */
     Set<InetSocketAddress> departed() {
-        return Set.copyOf(departed);
+        Set<InetSocketAddress> departed = new HashSet<>(leftAt.values());
+        cluster.getMembers().forEach(member -> departed.remove(member.getSocketAddress()));
+        return departed;
     }
 
     @Override
     public void memberAdded(MembershipEvent event) {
-        departed.remove(event.getMember().getSocketAddress());
         log.info(
                 "Node {} joined",
                 nodeIdOf(event.getMember()).map(Object::toString).orElse("?"));
@@ -139,7 +140,6 @@ final class HazelcastMembership implements Membership, MembershipListener {
 
     @Override
     public void memberRemoved(MembershipEvent event) {
-        departed.add(event.getMember().getSocketAddress());
         nodeIdOf(event.getMember())
                 .ifPresent(nodeId -> leftAt.put(nodeId, event.getMember().getSocketAddress()));
         log.info(

@@ -7,6 +7,7 @@ import io.millrace.cluster.Membership;
 import io.millrace.cluster.controller.Decision;
 import io.millrace.cluster.controller.LevelDecisions;
 import io.millrace.cluster.runtime.MetadataCommands;
+import io.millrace.common.Clock;
 import io.millrace.common.Outcome;
 import io.millrace.common.Refusal;
 import io.vertx.core.Future;
@@ -14,6 +15,7 @@ import io.vertx.core.Vertx;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -33,8 +35,8 @@ public final class RightsInDoubt implements Supplier<Optional<Refusal>> {
     private static final long LOOK_MS = 500;
     private static final long COMMIT_PATIENCE_SECONDS = 5;
 
-    /** A node that stops keeps its port for a moment. A majority that was out of sight for more looks may have done anything. */
-    static final int LOOKS_FORGIVEN = 6;
+    /** A node that stops keeps its port for a moment. A majority that was out of sight for longer may have done anything. */
+    static final long FORGIVEN_MS = 3_000;
 
     private static final Optional<Refusal> DOUBT = Optional.of(
             new Refusal(
@@ -42,6 +44,7 @@ public final class RightsInDoubt implements Supplier<Optional<Refusal>> {
                     "this node is out of touch with the majority, where users and rules may have changed: refresh the metadata at another node"));
 
     private final Vertx vertx;
+    private final Clock clock;
     private final Membership membership;
     private final ClusterView cluster;
     private final MajorityWatch majority;
@@ -54,18 +57,23 @@ public final class RightsInDoubt implements Supplier<Optional<Refusal>> {
     /** No majority has run without this node. */
     private volatile boolean isSurvivor;
 
-    private int looksOutOfSight;
+    /** When the first look began that found a majority which may be running; since the last commit. */
+    private OptionalLong outOfSightSinceMs = OptionalLong.empty();
+
+    private boolean wasLongOutOfSight;
     private boolean isAsking;
 
     /** @param hasRules whether access is controlled by rules */
     public RightsInDoubt(
             Vertx vertx,
+            Clock clock,
             Membership membership,
             ClusterView cluster,
             MajorityWatch majority,
             MetadataCommands metadata,
             boolean hasRules) {
         this.vertx = vertx;
+        this.clock = clock;
         this.membership = membership;
         this.cluster = cluster;
         this.majority = majority;
@@ -103,7 +111,8 @@ public final class RightsInDoubt implements Supplier<Optional<Refusal>> {
             return Future.succeededFuture();
         }
         if (majority.isSeparated()) {
-            return asking(vertx.executeBlocking(membership::stopped, false).onSuccess(this::judge));
+            long beganMs = clock.monotonicMs();
+            return asking(vertx.executeBlocking(membership::stopped, false).onSuccess(stopped -> judge(stopped, beganMs)));
         }
         isSurvivor = false;
         return isOut ? Future.succeededFuture() : asking(catchUp());
@@ -112,21 +121,25 @@ public final class RightsInDoubt implements Supplier<Optional<Refusal>> {
     private Future<?> asking(Future<?> question) {
         isAsking = true;
         return question.onFailure(failed -> log.debug("The next look asks again: {}", failed.toString()))
-                .onComplete(answered -> isAsking = false);
+                .andThen(answered -> isAsking = false);
     }
 
-    private void judge(Set<Integer> stopped) {
+    private void judge(Set<Integer> stopped, long beganMs) {
         ClusterImage image = cluster.image();
         Set<Integer> elsewhere = new HashSet<>(image.brokers().keySet());
         elsewhere.removeAll(membership.members().keySet());
         elsewhere.removeAll(stopped);
         boolean mayCommit = elsewhere.size() > image.brokers().size() / 2;
-        if (mayCommit && ++looksOutOfSight == LOOKS_FORGIVEN + 1) {
+        if (mayCommit && outOfSightSinceMs.isEmpty()) {
+            outOfSightSinceMs = OptionalLong.of(beganMs);
+        }
+        if (mayCommit && !wasLongOutOfSight && beganMs - outOfSightSinceMs.orElseThrow() > FORGIVEN_MS) {
+            wasLongOutOfSight = true;
             log.warn(
                     "Nodes {} may be changing users and rules without this one: it gives and takes no records until it reaches a majority again",
                     elsewhere);
         }
-        isSurvivor = !mayCommit && looksOutOfSight <= LOOKS_FORGIVEN;
+        isSurvivor = !mayCommit && !wasLongOutOfSight;
     }
 
     /** Nodes of older versions would not follow the commit. */
@@ -138,7 +151,8 @@ public final class RightsInDoubt implements Supplier<Optional<Refusal>> {
                 .onSuccess(outcome -> {
                     if (outcome instanceof Outcome.Done) {
                         mayBeBehind = false;
-                        looksOutOfSight = 0;
+                        outOfSightSinceMs = OptionalLong.empty();
+                        wasLongOutOfSight = false;
                     }
                 });
     }

@@ -81,8 +81,9 @@ public final class HostedProduceService implements ProduceService {
                 ? new AppendBatch(caller, commands.size(), acks, deadlineNanos)
                 : AppendBatch.inTransaction(
                         caller, commands.size(), acks, deadlineNanos, inTransaction(caller, transaction.get()));
+        Optional<Refusal> doubted = doubt.get();
         for (int slot = 0; slot < commands.size(); slot++) {
-            submit(caller, batch, slot, commands.get(slot));
+            submit(caller, batch, slot, commands.get(slot), doubted);
         }
         verticles.wakeOwners();
         return batch.outcomes().map(HostedProduceService::replies);
@@ -93,9 +94,8 @@ public final class HostedProduceService implements ProduceService {
         return new ProduceTransaction(scope.transactionalId(), scope.adds(), verification);
     }
 
-    private void submit(Context caller, AppendBatch batch, int slot, AppendCommand command) {
+    private void submit(Context caller, AppendBatch batch, int slot, AppendCommand command, Optional<Refusal> doubted) {
         Optional<HostedPartition> hosted = lookup.hosted(command.topicId(), command.topic(), command.partition());
-        Optional<Refusal> doubted = doubt.get();
         if (hosted.isEmpty()) {
             batch.refuse(slot, lookup.absence(command.topicId(), command.topic(), command.partition()));
         } else if (InternalTopics.contains(hosted.get().topicPartition().topic())) {

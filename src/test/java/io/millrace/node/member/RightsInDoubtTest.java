@@ -87,15 +87,32 @@ class RightsInDoubtTest {
         RightsInDoubt rights = among(3, true);
         members.leave(2);
         members.leave(3);
-        for (int look = 0; look <= RightsInDoubt.LOOKS_FORGIVEN; look++) {
-            rights.look().await();
-        }
+        rights.look().await();
+        clock.advanceMs(RightsInDoubt.FORGIVEN_MS + 1);
+        rights.look().await();
 
         members.stop(2);
         members.stop(3);
         rights.look().await();
 
         assertThat(rights.get()).isPresent();
+    }
+
+    @Test
+    void nodesThatTakeAMomentToStopHaveChangedNothing() {
+        RightsInDoubt rights = among(3, true);
+        members.leave(2);
+        members.leave(3);
+        for (int look = 0; look < 20; look++) {
+            rights.look().await();
+            clock.advanceMs(100);
+        }
+
+        members.stop(2);
+        members.stop(3);
+        rights.look().await();
+
+        assertThat(rights.get()).isEmpty();
     }
 
     @Test
@@ -133,6 +150,6 @@ class RightsInDoubtTest {
                     List.of(new BrokerRegistered(new BrokerRegistration(node, List.of(), Optional.empty()))));
             members.join(node, new UUID(node, node));
         }
-        return new RightsInDoubt(vertx, members, () -> state.image(), majority, metadata, hasRules);
+        return new RightsInDoubt(vertx, clock, members, () -> state.image(), majority, metadata, hasRules);
     }
 }
