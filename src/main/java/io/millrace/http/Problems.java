@@ -2,6 +2,7 @@ package io.millrace.http;
 
 import io.millrace.common.Outcome;
 import io.millrace.common.Refusal;
+import java.util.Optional;
 
 /** Refusals of the services as problems of HTTP; the only place where one becomes the other. */
 public final class Problems {
@@ -9,6 +10,13 @@ public final class Problems {
 
     public static Problem of(Refusal refusal) {
         return new Problem(code(refusal.reason()), refusal.message());
+    }
+
+    /** Throws a refusal where there is one, to be answered by whoever called the resource. */
+    public static void requireNone(Optional<Refusal> refusal) {
+        if (refusal.isPresent()) {
+            throw new RequestRefused(of(refusal.get()));
+        }
     }
 
     /** The value of an outcome; a refusal is thrown, to be answered by whoever called the resource. */

@@ -179,7 +179,8 @@ final class AdminRoutes {
         int nodeId = config.nodeId();
         new AdminNodeResource(services.cluster(), changing.configs(), insight.instances(), forwarded, nodeId)
                 .addTo(routes);
-        new ReplicaResource(new TopicViews(services.cluster()), insight, forwarded, nodes, nodeId).addTo(routes);
+        new ReplicaResource(new TopicViews(services.cluster()), insight, forwarded, nodes, services.doubt(), nodeId)
+                .addTo(routes);
         new TimelineResource(new TopicViews(services.cluster()), insight.times(), nodes).addTo(routes);
         new TopicEmptying(services.cluster(), changing.data().offsets(), nodes, use, nodeId).addTo(routes);
         new AdminTransactionResource(

@@ -181,7 +181,7 @@ final class HttpRoutes {
         UserService accounts = new UserService(services.metadata(), services.cluster());
         Supplier<Future<String>> secret =
                 () -> accounts.shareSecret().map(shared -> accounts.users().secret());
-        TableKeys keys = new TableKeys(secret, services.access(), clock);
+        TableKeys keys = new TableKeys(secret, services.access(), services.doubt(), clock);
         new CatalogResource(tables.tables(), services.cluster(), forwarded, nodes, keys).addTo(routes);
         new TableResource(vertx, tables.tables(), services.cluster(), forwarded, nodes).addTo(routes);
         new FileResource(tables.tables(), tables.files(), forwarded, memory, keys).addTo(routes);

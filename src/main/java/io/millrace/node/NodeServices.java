@@ -20,6 +20,7 @@ import io.millrace.cluster.ClusterView;
 import io.millrace.cluster.controller.Controller;
 import io.millrace.cluster.runtime.MetadataCommands;
 import io.millrace.common.Clock;
+import io.millrace.common.Refusal;
 import io.millrace.config.BrokerConfig;
 import io.millrace.config.DelegationTokenConfig;
 import io.millrace.mirror.MirrorService;
@@ -52,11 +53,16 @@ import io.millrace.share.ShareService;
 import io.millrace.tiering.Tiering;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The use cases of one node, for the Kafka protocol and for HTTP. Immutable. */
+/**
+ * The use cases of one node, for the Kafka protocol and for HTTP. Immutable.
+ *
+ * @param doubt why users and rules may be others than this node knows; empty as a rule
+ */
 record NodeServices(
         BrokerConfig config,
         ClusterView cluster,
@@ -83,7 +89,8 @@ record NodeServices(
         ClientFigures clients,
         DiskWatch disks,
         AuditTrail trail,
-        Optional<Tiering> tiering) {
+        Optional<Tiering> tiering,
+        Supplier<Optional<Refusal>> doubt) {
     private static final Logger log = LoggerFactory.getLogger(NodeServices.class);
 
     /** The Kafka protocol over them. */
@@ -194,7 +201,8 @@ record NodeServices(
                 clients,
                 disks,
                 trail,
-                tiering);
+                tiering,
+                doubt);
     }
 
     private NodeServices with(
@@ -228,6 +236,7 @@ record NodeServices(
                 clients,
                 disks,
                 trail,
-                tiering);
+                tiering,
+                doubt);
     }
 }

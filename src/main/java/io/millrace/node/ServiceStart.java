@@ -167,7 +167,8 @@ final class ServiceStart {
                 new ClientFigures(node.clock()),
                 disks,
                 trail,
-                tiering);
+                tiering,
+                partitions.doubt());
     }
 
     private QuotaMeters quotas(EventBusPeerCalls peers) {

@@ -36,6 +36,8 @@ class StaleRightsIT {
             Await.passing(Duration.ofSeconds(3));
             assertThat(read(first).status()).isEqualTo(503);
             assertThat(write(first).body()).contains(DOUBT);
+            assertThat(first.get("/admin/topics/secret/partitions/0/keys").body())
+                    .contains(DOUBT);
 
             for (int other : cluster.othersThan(1)) {
                 cluster.networks().mend(1, other);

@@ -6,6 +6,7 @@ import static io.millrace.security.access.Operation.READ;
 
 import io.millrace.cluster.PartitionRegistration;
 import io.millrace.cluster.TopicRegistration;
+import io.millrace.common.Refusal;
 import io.millrace.common.SegmentFacts;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
@@ -32,6 +33,8 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * The copies of a topic's partitions: how far each is, how large, its segments, and the keys that fill it. Each node answers for
@@ -46,14 +49,22 @@ public final class ReplicaResource {
     private final NodeInsight insight;
     private final ForwardedRequests forwarded;
     private final EveryNode nodes;
+    private final Supplier<Optional<Refusal>> doubt;
     private final int nodeId;
 
+    /** @param doubt why users and rules may be others than this node knows; empty as a rule */
     public ReplicaResource(
-            TopicViews views, NodeInsight insight, ForwardedRequests forwarded, EveryNode nodes, int nodeId) {
+            TopicViews views,
+            NodeInsight insight,
+            ForwardedRequests forwarded,
+            EveryNode nodes,
+            Supplier<Optional<Refusal>> doubt,
+            int nodeId) {
         this.views = views;
         this.insight = insight;
         this.forwarded = forwarded;
         this.nodes = nodes;
+        this.doubt = doubt;
         this.nodeId = nodeId;
     }
 
@@ -189,6 +200,7 @@ public final class ReplicaResource {
     }
 
     private Future<ApiReply> keys(ApiRequest request) {
+        Problems.requireNone(doubt.get());
         int partition = views.partition(request).partition();
         int maxBytes = (int) request.queryNumber("max_bytes", 8 << 20, 1, MAX_KEY_BYTES);
         int limit = (int) request.queryNumber("limit", 20, 1, 100);

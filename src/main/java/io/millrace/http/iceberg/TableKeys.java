@@ -1,7 +1,9 @@
 package io.millrace.http.iceberg;
 
 import io.millrace.common.Clock;
+import io.millrace.common.Refusal;
 import io.millrace.http.ProblemCode;
+import io.millrace.http.Problems;
 import io.millrace.http.RequestRefused;
 import io.millrace.http.Right;
 import io.millrace.http.Rights;
@@ -12,6 +14,7 @@ import io.millrace.security.access.Caller;
 import io.millrace.security.access.Operation;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpServerRequest;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -25,12 +28,18 @@ public final class TableKeys {
 
     private final Supplier<Future<String>> secret;
     private final AccessControl control;
+    private final Supplier<Optional<Refusal>> doubt;
     private final Clock clock;
 
-    /** @param secret text that only the nodes know */
-    public TableKeys(Supplier<Future<String>> secret, AccessControl control, Clock clock) {
+    /**
+     * @param secret text that only the nodes know
+     * @param doubt why users and rules may be others than this node knows; empty as a rule
+     */
+    public TableKeys(
+            Supplier<Future<String>> secret, AccessControl control, Supplier<Optional<Refusal>> doubt, Clock clock) {
         this.secret = secret;
         this.control = control;
+        this.doubt = doubt;
         this.clock = clock;
     }
 
@@ -69,6 +78,7 @@ public final class TableKeys {
                         "The signature is not that of the key. A proxy in between may have changed the request: it must keep the header Host.");
             }
             Rights.of(holder, control).require(reading(topic));
+            Problems.requireNone(doubt.get());
             return null;
         });
     }

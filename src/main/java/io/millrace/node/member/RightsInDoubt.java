@@ -112,7 +112,8 @@ public final class RightsInDoubt implements Supplier<Optional<Refusal>> {
         }
         if (majority.isSeparated()) {
             long beganMs = clock.monotonicMs();
-            return asking(vertx.executeBlocking(membership::stopped, false).onSuccess(stopped -> judge(stopped, beganMs)));
+            return asking(
+                    vertx.executeBlocking(membership::stopped, false).onSuccess(stopped -> judge(stopped, beganMs)));
         }
         isSurvivor = false;
         return isOut ? Future.succeededFuture() : asking(catchUp());
