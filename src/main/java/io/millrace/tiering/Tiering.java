@@ -124,7 +124,11 @@ public final class Tiering {
                         pace(() -> inForce.get().copyBytesPerSecond())),
                 ports.clock());
         StoreSettings reading = settings(
-                config, credentials, READ_CONNECTIONS, READ_ATTEMPTS, pace(() -> inForce.get().fetchBytesPerSecond()));
+                config,
+                credentials,
+                READ_CONNECTIONS,
+                READ_ATTEMPTS,
+                pace(() -> inForce.get().fetchBytesPerSecond()));
         this.downloads = new ObjectStore(ports.vertx(), reading, ports.clock(), HASTE_MS);
         this.slowDownloads = new ObjectStore(ports.vertx(), reading, ports.clock());
         Supplier<ObjectNames> names =

@@ -21,7 +21,8 @@ import org.apache.kafka.common.TopicPartition;
 
 /**
  * How long a partition takes to another node when a twentieth of it is on the disk and the rest in an object store, and how long when all of
- * it is on the disk. Run by hand: {@code MoveTime <dir> <megabytes>}.
+ * it is on the disk. Each moves when it has just been written, since what a disk keeps of a tiered topic is its newest records; the short move
+ * is made several times. Run by hand: {@code MoveTime <dir> <megabytes>}.
  */
 public final class MoveTime {
     private static final int RECORD_BYTES = 1_000;
@@ -68,13 +69,13 @@ public final class MoveTime {
                                 .partitionResult(tiered)
                                 .get()
                                 .offset()
-                        > records * (PARTS - 2) / PARTS);
-        TopicPartition whole = fill("whole");
-        double wholeSeconds = move(whole);
-        double tieredSeconds = move(tiered);
-        System.out.printf(
-                "%.1f GB move in %.1f s, with a twentieth on the disk in %.2f s: 1/%.0f%n",
-                records * RECORD_BYTES / 1e9, wholeSeconds, tieredSeconds, wholeSeconds / tieredSeconds);
+                        >= records * (PARTS - 1) / PARTS);
+        List<Double> tieredSeconds = List.of(move(tiered, 2), move(tiered, 1), move(tiered, 2));
+        double wholeSeconds = move(fill("whole"), 2);
+        System.out.printf("%.1f GB move in %.1f s%n", records * RECORD_BYTES / 1e9, wholeSeconds);
+        for (double seconds : tieredSeconds) {
+            System.out.printf("with a twentieth on the disk in %.2f s: 1/%.1f%n", seconds, wholeSeconds / seconds);
+        }
     }
 
     private void create(String topic, Map<String, String> more) throws Exception {
@@ -97,9 +98,9 @@ public final class MoveTime {
         return new TopicPartition(topic, 0);
     }
 
-    private double move(TopicPartition partition) throws Exception {
+    private double move(TopicPartition partition, int nodeId) throws Exception {
         long beganNanos = System.nanoTime();
-        admin.alterPartitionReassignments(Map.of(partition, Optional.of(new NewPartitionReassignment(List.of(2)))))
+        admin.alterPartitionReassignments(Map.of(partition, Optional.of(new NewPartitionReassignment(List.of(nodeId)))))
                 .all()
                 .get();
         Await.until(

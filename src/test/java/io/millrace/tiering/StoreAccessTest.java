@@ -51,16 +51,16 @@ class StoreAccessTest {
 
     private ObjectStore storeAt(String url) {
         return new ObjectStore(
-            vertx,
-            new StoreSettings(
-                    new StoreAddress(URI.create(url), "us-east-1", StoreServer.BUCKET, true),
-                    () -> new Credentials("", Secret.NONE, Secret.NONE),
-                    Checksums.NONE,
-                    StoreSettings.PART_BYTES,
-                    1,
-                    1,
-                    Pace.FREE),
-            clock);
+                vertx,
+                new StoreSettings(
+                        new StoreAddress(URI.create(url), "us-east-1", StoreServer.BUCKET, true),
+                        () -> new Credentials("", Secret.NONE, Secret.NONE),
+                        Checksums.NONE,
+                        StoreSettings.PART_BYTES,
+                        1,
+                        1,
+                        Pace.FREE),
+                clock);
     }
 
     private void failsAlone(String word) {
@@ -104,13 +104,14 @@ class StoreAccessTest {
     @Test
     void anAnswerWithoutALengthThatBreaksOffSaysNothingOfTheObject() {
         int port = vertx.createNetServer()
-                .connectHandler(socket -> socket.handler(
-                        request -> socket.end(Buffer.buffer("HTTP/1.1 206 Partial Content\r\n\r\n8"))))
+                .connectHandler(socket ->
+                        socket.handler(request -> socket.end(Buffer.buffer("HTTP/1.1 206 Partial Content\r\n\r\n8"))))
                 .listen(0, "127.0.0.1")
                 .await()
                 .actualPort();
 
-        assertThatThrownBy(() -> storeAt("http://127.0.0.1:" + port).read("one", 8, 2).await())
+        assertThatThrownBy(() ->
+                        storeAt("http://127.0.0.1:" + port).read("one", 8, 2).await())
                 .matches(StoreFailure::temporary)
                 .hasMessageContaining("does not answer to the end");
     }

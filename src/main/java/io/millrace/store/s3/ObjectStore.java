@@ -246,7 +246,9 @@ public final class ObjectStore {
         }
         return client.send(request, body, intake)
                 .recover(failed -> Future.failedFuture(
-                        failed instanceof FileSystemException gone ? gone : StoreErrors.silent(address(), request, failed)))
+                        failed instanceof FileSystemException gone
+                                ? gone
+                                : StoreErrors.silent(address(), request, failed)))
                 .compose(answer -> answer.done()
                         ? Future.succeededFuture(answer)
                         : Future.failedFuture(StoreErrors.of(address(), request, answer)));
