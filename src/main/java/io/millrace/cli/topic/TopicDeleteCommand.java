@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -44,26 +45,43 @@ final class TopicDeleteCommand implements Callable<Integer> {
         try (Topics topics = Topics.connect(client)) {
             var described = topics.describe(names);
             Map<String, Long> counts = topics.recordCounts(described.values());
-            Confirmation.require(console, plan(List.copyOf(described.values()), counts), yes);
             List<String> stored = new ArrayList<>();
             for (String name : described.keySet()) {
-                if (Topics.isTiered(topics.config(name))) {
+                if (isKnownAsTiered(topics, name)) {
                     stored.add(name);
                 }
             }
+            Confirmation.require(console, plan(List.copyOf(described.values()), counts, stored), yes);
             topics.admin().deleteTopics(described.keySet()).all().get();
             described.keySet().forEach(name -> console.say("Deleted topic " + name + "."));
             if (!stored.isEmpty()) {
-                console.say("What the object store has of " + Wording.names(stored)
-                        + " can come back for a day: 'millrace topic restore' lists until when.");
+                console.say(
+                        "What the object store has of " + Wording.names(stored)
+                                + " stays for remote.deleted.topics.ms: 'millrace topic restore' lists until when it can come back.");
             }
         }
         return ExitCode.OK;
     }
 
-    static List<String> plan(List<TopicDescription> topics, Map<String, Long> recordCounts) {
+    /** Who may delete a topic need not be allowed to see its settings. */
+    private static boolean isKnownAsTiered(Topics topics, String name) throws InterruptedException, ExecutionException {
+        try {
+            return Topics.isTiered(topics.config(name));
+        } catch (ExecutionException failed) {
+            if (failed.getCause() instanceof TopicAuthorizationException) {
+                return false;
+            }
+            throw failed;
+        }
+    }
+
+    static List<String> plan(List<TopicDescription> topics, Map<String, Long> recordCounts, List<String> stored) {
         List<String> plan = new ArrayList<>();
-        plan.add("To be deleted for good, with all records:");
+        plan.add(
+                stored.isEmpty()
+                        ? "To be deleted for good, with all records:"
+                        : "To be deleted, with all records; only what the object store has of " + Wording.names(stored)
+                                + " may come back:");
         for (TopicDescription topic : topics) {
             plan.add(String.format(
                     Locale.ROOT,
