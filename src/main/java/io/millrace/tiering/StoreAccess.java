@@ -70,7 +70,7 @@ final class StoreAccess {
     private <T> Future<T> judge(Throwable cause) {
         Optional<StoreFailure> alone = cause instanceof StoreFailure failure ? failure.alone() : Optional.empty();
         if (alone.isEmpty() || health.trouble().isPresent()) {
-            health.failed(cause);
+            health.failedAtWork(cause);
             return Future.failedFuture(cause);
         }
         return trial.run().transform(tried -> {

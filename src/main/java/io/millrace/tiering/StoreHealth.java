@@ -8,14 +8,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Whether the object store answers as it should, and since when it does not. Says both in the log, once. Thread-safe because one immutable
- * value is replaced.
+ * Whether the object store answers as it should, and since when it does not. Says both in the log, once. Thread-safe because its fields are
+ * volatile; one context writes them.
  */
 public final class StoreHealth {
     private static final Logger log = LoggerFactory.getLogger(StoreHealth.class);
 
     private final Clock clock;
     private volatile @Nullable Trouble trouble;
+    private volatile boolean isRefusal;
 
     /** Why it cannot be used. Immutable. */
     public record Trouble(long sinceMs, String sentence) {}
@@ -38,10 +39,21 @@ public final class StoreHealth {
         }
     }
 
+    /**
+     * Takes a failed request that may have had a large body. A store that refuses one often cuts the connection before its reason is read, so
+     * a reason that is known stays until a trial finds another.
+     */
+    void failedAtWork(Throwable cause) {
+        if (!(isRefusal && trouble != null && StoreFailure.temporary(cause))) {
+            failed(cause);
+        }
+    }
+
     /** Takes a failed request; what is wrong with one object says nothing about the store. */
     void failed(Throwable cause) {
         if (cause instanceof StoreFailure failure && !StoreFailure.ofObject(cause)) {
             Trouble before = trouble;
+            isRefusal = !StoreFailure.temporary(failure);
             trouble = new Trouble(before == null ? clock.monotonicMs() : before.sinceMs(), failure.sentence());
             if (before == null || !before.sentence().equals(failure.sentence())) {
                 log.warn(

@@ -117,6 +117,21 @@ class StoreAccessTest {
     }
 
     @Test
+    void aConnectionThatIsCutDoesNotHideWhyTheStoreRefuses() {
+        memory.forbid((method, key) -> method.equals("PUT"));
+        assertThatThrownBy(() ->
+                        access.ask(open -> open.put("two", Buffer.buffer("2"))).await())
+                .hasMessageContaining("may not write");
+
+        faulty.faults((method, path) -> StoreFault.CUT);
+        assertThatThrownBy(() ->
+                        access.ask(open -> open.put("two", Buffer.buffer("2"))).await())
+                .matches(StoreFailure::temporary);
+
+        assertThat(health.trouble().orElseThrow().sentence()).contains("may not write");
+    }
+
+    @Test
     void aStoreThatLetsNobodyReadIsInTroubleUntilItDoes() {
         memory.forbid((method, key) -> method.equals("GET") && !key.isEmpty());
 

@@ -48,10 +48,7 @@ final class StoreErrors {
             case "AuthorizationHeaderMalformed",
                     "PermanentRedirect",
                     "TemporaryRedirect",
-                    "IllegalLocationConstraintException" ->
-                refused(
-                        address,
-                        "the bucket is in another region. Correct remote.store.region or remote.store.endpoint.");
+                    "IllegalLocationConstraintException" -> refused(address, elsewhere(fields, answer));
             case "NoSuchUpload" ->
                 new StoreFailure(Kind.TEMPORARY, "The store has forgotten an upload that was under way.");
             case "BadDigest", "XAmzContentChecksumMismatch", "InvalidDigest" ->
@@ -65,6 +62,14 @@ final class StoreErrors {
                                 + " the bucket no rule that moves objects there.");
             default -> other(address, request, answer, fields, code);
         };
+    }
+
+    private static String elsewhere(XmlFields fields, StoreAnswer answer) {
+        String region =
+                fields.first("Region").isEmpty() ? answer.header("x-amz-bucket-region") : fields.first("Region");
+        return region.isEmpty()
+                ? "the bucket is in another region. Correct remote.store.region or remote.store.endpoint."
+                : "the bucket is in another region. Set remote.store.region=" + Quoted.inside(region) + ".";
     }
 
     private static StoreFailure other(
