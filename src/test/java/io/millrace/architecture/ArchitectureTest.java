@@ -91,7 +91,7 @@ class ArchitectureTest {
             .that()
             .resideOutsideOfPackages("io.millrace.net..", "io.millrace.protocol..", "io.millrace.http.server..")
             .and()
-            .doNotHaveFullyQualifiedName("io.millrace.store.s3.AnswerTap") // Is part of the sockets to a store.
+            .haveNameNotMatching("io.millrace.store.s3.(AnswerTap|FileFeed)") // Part of the sockets to a store.
             .should()
             .dependOnClassesThat()
             .resideInAPackage("io.netty..");

@@ -1,5 +1,5 @@
 /**
- * Files that have to be whole whenever the power goes. Depends on nothing.
+ * Files that have to be whole whenever the power goes, and ranges of files. Depends on nothing.
  */
 @NullMarked
 package io.millrace.common.file;

@@ -7,8 +7,8 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.file.FileSystemException;
 import io.vertx.core.http.HttpMethod;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -246,7 +246,7 @@ public final class ObjectStore {
         }
         return client.send(request, body, intake)
                 .recover(failed -> Future.failedFuture(
-                        failed instanceof FileSystemException gone
+                        failed instanceof UncheckedIOException gone
                                 ? gone
                                 : StoreErrors.silent(address(), request, failed)))
                 .compose(answer -> answer.done()

@@ -4,8 +4,6 @@ import io.millrace.common.Clock;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
-import io.vertx.core.file.AsyncFile;
-import io.vertx.core.file.OpenOptions;
 import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpClientRequest;
@@ -13,14 +11,13 @@ import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.PoolOptions;
 import io.vertx.core.http.RequestOptions;
 import io.vertx.core.net.OpenSSLEngineOptions;
+import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.util.SortedMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 
 /**
- * Sends single requests to a store and reads their answers. Files go out in pieces of 1 MB as the socket takes them. Thread-safe because
- * its client is.
+ * Sends single requests to a store and reads their answers. Thread-safe because its client is.
  */
 final class StoreClient {
     private static final int CONNECT_TIMEOUT_MS = 10_000;
@@ -29,10 +26,9 @@ final class StoreClient {
     /** Requests that wait for a connection. */
     private static final int MOST_WAITING = 10_000;
 
-    /** Each costs hand-overs between threads: with a quarter of this an upload takes a fifth more processor time. */
     private static final int PIECE_BYTES = 1 << 20;
 
-    private final Vertx vertx;
+    private final FileFeed files;
     private final StoreSettings settings;
     private final Clock clock;
     private final int silenceMs;
@@ -40,7 +36,7 @@ final class StoreClient {
 
     /** Gives a connection up on which nothing has moved for {@code silenceMs}. */
     StoreClient(Vertx vertx, StoreSettings settings, Clock clock, int silenceMs) {
-        this.vertx = vertx;
+        this.files = new FileFeed(vertx, settings.connections());
         this.settings = settings;
         this.clock = clock;
         this.silenceMs = silenceMs;
@@ -77,38 +73,27 @@ final class StoreClient {
                 .setFollowRedirects(false);
         headers.forEach(options::putHeader);
         options.putHeader("content-length", Long.toString(body.sizeBytes()));
-        if (body.fileBytes() == 0) {
-            return client.request(options)
-                    .compose(open -> answer(open, () -> open.end(body.tail()), intake))
-                    .onComplete(done -> intake.end());
-        }
-        return open(body)
-                .compose(file -> client.request(options)
-                        .compose(open -> answer(open, () -> send(file, open, body), intake))
-                        .eventually(file::close));
-    }
-
-    private Future<AsyncFile> open(ObjectBody body) {
-        return vertx.fileSystem()
-                .open(body.file().toString(), new OpenOptions().setWrite(false).setCreate(false))
-                .map(file -> file.setReadPos(body.position())
-                        .setReadLength(body.fileBytes())
-                        .setReadBufferSize(PIECE_BYTES));
-    }
-
-    private static Future<Void> send(AsyncFile file, HttpClientRequest open, ObjectBody body) {
-        return file.pipe().endOnSuccess(false).endOnFailure(false).to(open).compose(through -> open.end(body.tail()));
+        return client.request(options)
+                .compose(open -> answer(open, body, intake))
+                .onComplete(done -> intake.end());
     }
 
     /** The answer may come before the body is through: a store that refuses says so at once. */
-    private Future<StoreAnswer> answer(HttpClientRequest open, Supplier<Future<Void>> sending, Intake intake) {
+    private Future<StoreAnswer> answer(HttpClientRequest open, ObjectBody body, Intake intake) {
         open.exceptionHandler(told -> {}); // By the response, too.
         open.connection().exceptionHandler(told -> {}); // The same.
         AnswerTap.divert(open, intake);
-        sending.get().onFailure(failed -> open.reset(0, failed));
+        Future<Void> sent = files.send(body, open).onFailure(failed -> open.reset(0, failed));
         return open.response()
                 .compose(response -> read(response, intake))
                 .timeout((long) MOST_SILENCES * silenceMs, TimeUnit.MILLISECONDS)
+                .recover(failed ->
+                        Future.failedFuture(sent.cause() instanceof UncheckedIOException ofFile ? ofFile : failed))
+                .onSuccess(answer -> {
+                    if (!answer.done() && !sent.isComplete()) {
+                        open.connection().close(); // The rest is not wanted, and a reset would leave it open.
+                    }
+                })
                 .onFailure(failed -> open.reset(0, failed)); // Else an answer that trickles would keep its connection.
     }
 

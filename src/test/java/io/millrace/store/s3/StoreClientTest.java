@@ -17,15 +17,21 @@ import io.vertx.core.http.HttpClosedException;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.net.impl.ConnectionBase;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -122,10 +128,53 @@ class StoreClientTest {
         assertThat(allocatedBytes() - beforeBytes).isLessThan(20L * SIZE_BYTES);
     }
 
+    @Test
+    void sendsARangeOfAFileAndWhatIsBehindIt(@TempDir Path directory) throws IOException, TimeoutException {
+        byte[] content = new byte[3 * SIZE_BYTES];
+        new Random(2).nextBytes(content);
+        Path file = Files.write(directory.resolve("segment"), content);
+        StoreClient client = client(PATIENCE_MS);
+
+        for (int length : new int[] {1, SIZE_BYTES, 2 * SIZE_BYTES + 5}) {
+            assertThat(put(client, "echo", file, length).body())
+                    .isEqualTo(Buffer.buffer(content).getBuffer(7, 7 + length).appendString("tail"));
+        }
+    }
+
+    @Test
+    void blamesAFileThatEndsTooSoonAndNotTheStore(@TempDir Path directory) throws IOException, TimeoutException {
+        Path file = Files.write(directory.resolve("segment"), new byte[SIZE_BYTES + 100]);
+        StoreClient client = client(PATIENCE_MS);
+
+        assertThatThrownBy(() -> put(client, "echo", file, 2 * SIZE_BYTES))
+                .isInstanceOf(UncheckedIOException.class)
+                .hasMessageContaining("segment ends at byte");
+        assertThatThrownBy(() -> put(client, "echo", directory.resolve("gone"), 1))
+                .isInstanceOf(UncheckedIOException.class)
+                .hasMessageContaining("gone");
+        assertThat(put(client, "echo", file, 1).status()).isEqualTo(200);
+    }
+
+    @Test
+    void goesOnAfterAStoreHasRefusedAFileBeforeItWasThrough(@TempDir Path directory)
+            throws IOException, TimeoutException {
+        Path file = Files.write(directory.resolve("segment"), new byte[17 * SIZE_BYTES]);
+        StoreClient client = client(PATIENCE_MS);
+
+        assertThat(put(client, "missing", file, 16 * SIZE_BYTES).status()).isEqualTo(404);
+        assertThat(put(client, "echo", file, 3).body()).hasToString("\0\0\0tail");
+    }
+
+    private StoreAnswer put(StoreClient client, String key, Path file, int length) throws TimeoutException {
+        ObjectBody body = new ObjectBody(file, 7, length, Buffer.buffer("tail"), List.of());
+        return onNode(() -> client.send(StoreRequest.of(HttpMethod.PUT, key), body, Intake.buffer(0, 3 * SIZE_BYTES)));
+    }
+
     private void answer(HttpServerRequest request) {
         Buffer half = Buffer.buffer(object).getBuffer(0, SIZE_BYTES / 2);
         switch (request.path()) {
             case "/bucket/whole" -> request.response().end(Buffer.buffer(object));
+            case "/bucket/echo" -> request.body().onSuccess(request.response()::end);
             case "/bucket/chunked" -> {
                 request.response().setChunked(true).write(half);
                 request.response().end(Buffer.buffer(object).getBuffer(SIZE_BYTES / 2, SIZE_BYTES));
