@@ -6,6 +6,7 @@ import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * Where old segments of topics go, typed. Immutable.
@@ -41,6 +42,8 @@ public record RemoteStoreConfig(
         long fetchBytesPerSecond,
         double pricePerGbMonth,
         long cacheBytes) {
+    private static final Pattern NOT_A_FOLDER = Pattern.compile("(^|/)\\.{0,2}/|[\\\\\\p{Cntrl}]");
+
     static Optional<RemoteStoreConfig> of(ConfigValues values) {
         if (!values.flag("remote.log.storage.system.enable")
                 || complaint(values).isPresent()) {
@@ -90,6 +93,12 @@ public record RemoteStoreConfig(
         if (given(values, "remote.store.access.key").isPresent()
                 && values.secret("remote.store.secret.key").isEmpty()) {
             return Optional.of("remote.store.access.key needs remote.store.secret.key.");
+        }
+        String prefix = given(values, "remote.store.prefix").orElse("");
+        if (NOT_A_FOLDER.matcher(prefix(prefix)).find()) {
+            return Optional.of("Invalid value '" + prefix
+                    + "' for remote.store.prefix: stores differ in what they make of a slash at the beginning, of two in a row,"
+                    + " of . and .., of backslashes and of control characters. Write it like kafka/prod.");
         }
         return given(values, "remote.store.endpoint")
                 .filter(text -> !isAddress(text))

@@ -47,11 +47,20 @@ final class StoreTrial {
         Buffer content = Buffer.buffer("millrace");
         return store.put(name, content)
                 .compose(written -> store.list(name, ""))
-                .compose(listed -> store.read(name, content.length()))
+                .compose(listed -> store.read(name, content.length()).compose(read -> shows(listed, name)))
                 // Another process of this node may have deleted it.
                 .recover(
                         failed -> StoreFailure.missing(failed) ? Future.succeededFuture() : Future.failedFuture(failed))
                 .compose(read -> store.delete(name))
                 .timeout(PATIENCE_SECONDS, TimeUnit.SECONDS);
+    }
+
+    /** Only a restore would notice otherwise, when it is too late. */
+    private Future<Void> shows(ObjectStore.Page listed, String name) {
+        return listed.objects().stream().anyMatch(object -> object.key().equals(name))
+                ? Future.succeededFuture()
+                : Future.failedFuture(StoreFailure.unfit("The " + store.address() + " has the object " + name
+                        + " and does not list it by that name, so a restore would find nothing there. Choose a plainer"
+                        + " remote.store.prefix, or a store that lists at once what it has taken."));
     }
 }

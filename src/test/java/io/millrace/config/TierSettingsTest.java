@@ -6,6 +6,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What Kafka refuses is refused. */
 class TierSettingsTest {
@@ -19,6 +21,23 @@ class TierSettingsTest {
             topic.put(settings[i], settings[i + 1]);
         }
         return TopicConfig.complaint(BROKER, topic);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/kafka", "/", "a//b", "a//", "./a", "a/../b", "a/..", "a\\b", "a\tb"})
+    void refusesAPrefixThatStoresReadInTheirOwnWays(String prefix) {
+        assertThat(BROKER.with("remote.store.prefix", prefix).complaint().orElseThrow())
+                .contains("Write it like kafka/prod");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"kafka/prod", "kafka/prod/", ".hidden/a..b/...", "a b+c&d%2F/ü日本"})
+    void takesAnyOtherPrefixAsAFolder(String prefix) {
+        assertThat(BROKER.with("remote.store.prefix", prefix)
+                        .remoteStore()
+                        .orElseThrow()
+                        .prefix())
+                .isEqualTo(prefix.endsWith("/") ? prefix : prefix + "/");
     }
 
     @Test

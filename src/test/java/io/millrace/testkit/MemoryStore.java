@@ -20,6 +20,7 @@ public final class MemoryStore implements AutoCloseable {
     private final Vertx vertx = Vertx.vertx();
     private final ConcurrentSkipListMap<String, Buffer> objects = new ConcurrentSkipListMap<>();
     private volatile BiPredicate<String, String> forbidden = (method, key) -> false;
+    private volatile UnaryOperator<String> listedAs = key -> key;
     private final HttpServer server = vertx.createHttpServer()
             .requestHandler(request -> request.body().onSuccess(body -> answer(request, body)))
             .listen(FreePorts.next(), "127.0.0.1")
@@ -53,6 +54,11 @@ public final class MemoryStore implements AutoCloseable {
         forbidden = choice;
     }
 
+    /** From here on lists show keys otherwise than they were written. */
+    public void listAs(UnaryOperator<String> names) {
+        listedAs = names;
+    }
+
     private void answer(HttpServerRequest request, Buffer body) {
         String path = request.path().substring(1 + StoreServer.BUCKET.length());
         String key = path.startsWith("/") ? path.substring(1) : path;
@@ -83,7 +89,9 @@ public final class MemoryStore implements AutoCloseable {
         StringBuilder found = new StringBuilder("<ListBucketResult>");
         for (Map.Entry<String, Buffer> object : objects.tailMap(prefix).entrySet()) {
             if (object.getKey().startsWith(prefix)) {
-                found.append("<Contents><Key>").append(object.getKey()).append("</Key><Size>");
+                found.append("<Contents><Key>")
+                        .append(listedAs.apply(object.getKey()))
+                        .append("</Key><Size>");
                 found.append(object.getValue().length()).append("</Size><LastModified/></Contents>");
             }
         }

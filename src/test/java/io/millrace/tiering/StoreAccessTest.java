@@ -132,6 +132,25 @@ class StoreAccessTest {
     }
 
     @Test
+    void aStoreThatListsObjectsByOtherNamesIsInTroubleUntilItDoesNot() {
+        StoreTrial trial = new StoreTrial(store, () -> "check", health);
+        memory.listAs(key -> key.substring(1));
+
+        assertThatThrownBy(() -> trial.run().await()).hasMessageContaining("does not list it by that name");
+        Await.until("it is noted", () -> health.trouble().isPresent());
+
+        memory.listAs(key -> key);
+        Await.until("it is well", () -> trial.run().map(true).otherwise(false).await());
+    }
+
+    @Test
+    void aMissingRightToListIsNotCalledOneToRead() {
+        memory.forbid((method, key) -> key.isEmpty());
+
+        assertThatThrownBy(() -> store.list("", "").await()).hasMessageContaining("may not list");
+    }
+
+    @Test
     void aStoreThatLetsNobodyReadIsInTroubleUntilItDoes() {
         memory.forbid((method, key) -> method.equals("GET") && !key.isEmpty());
 

@@ -80,7 +80,12 @@ final class RemoteKeys {
                                 "File with aws_access_key_id, aws_secret_access_key and, for keys that are lent,"
                                         + " aws_session_token, as AWS's tools have it; read again when it changes.")
                         .unset(),
-                broker("remote.store.prefix", STRING, "", any(), "Beginning of the names of all objects.")
+                broker(
+                                "remote.store.prefix",
+                                STRING,
+                                "",
+                                any(),
+                                "Beginning of the names of all objects, like kafka/prod: no slash in front.")
                         .unset()
                         .fallsBackTo("rsm.config.key.prefix"),
                 broker(

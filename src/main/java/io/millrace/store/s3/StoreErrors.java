@@ -86,7 +86,7 @@ final class StoreErrors {
         String said = Quoted.inside(code.isEmpty() ? text(answer.body()) : words(code, fields.first("Message")));
         boolean forbidden = answer.status() == 403 || answer.status() == 401;
         StoreFailure failure = forbidden
-                ? refused(address, "the access key may not " + deed(request.method()) + " there. Give it the right to.")
+                ? refused(address, "the access key may not " + deed(request) + " there. Give it the right to.")
                 : refused(address, "the store answered " + answer.status() + " (" + said + ").");
         return inDoubt(failure, request, object, answer.status() + " (" + said + ")");
     }
@@ -95,13 +95,14 @@ final class StoreErrors {
     private static StoreFailure inDoubt(StoreFailure failure, StoreRequest request, String object, String said) {
         return request.key().isEmpty()
                 ? failure
-                : failure.unlessAlone(object + " is one that the store does not " + deed(request.method())
+                : failure.unlessAlone(object + " is one that the store does not " + deed(request)
                         + ", unlike others: it answered " + said + ".");
     }
 
-    private static String deed(HttpMethod method) {
+    private static String deed(StoreRequest request) {
+        HttpMethod method = request.method();
         if (method.equals(HttpMethod.GET)) {
-            return "read";
+            return request.key().isEmpty() ? "list" : "read";
         }
         return method.equals(HttpMethod.DELETE) ? "delete" : "write";
     }

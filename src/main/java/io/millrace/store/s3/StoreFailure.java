@@ -40,6 +40,11 @@ public final class StoreFailure extends RuntimeException {
         return new StoreFailure(Kind.SPOILT, sentence);
     }
 
+    /** For a store that answers, and not as a store must. */
+    public static StoreFailure unfit(String sentence) {
+        return new StoreFailure(Kind.REFUSED, sentence);
+    }
+
     /** The same from an answer about one object, which alone does not tell whether others fare better; they make it this sentence. */
     StoreFailure unlessAlone(String sentenceOfObject) {
         return new StoreFailure(kind, sentence, false, sentenceOfObject);
