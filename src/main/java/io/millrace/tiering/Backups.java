@@ -52,11 +52,8 @@ final class Backups {
     private boolean underWay;
     private boolean stopped;
 
-    /** What was said last of single logs, so that it is said once. */
-    private final Map<LeaderBackup, String> troubles = new HashMap<>();
-
-    /** What went wrong last with all, so that it is said once. */
-    private String said = "";
+    /** Of single logs, by their leaders, and of the whole, by this. */
+    private final Holdups<Object> holdups;
 
     Backups(Vertx vertx, Context control, PartitionDirectory directory, ClusterView cluster, TierTools tools) {
         this.vertx = vertx;
@@ -64,6 +61,7 @@ final class Backups {
         this.directory = directory;
         this.cluster = cluster;
         this.tools = tools;
+        this.holdups = new Holdups<>(tools.clock());
         this.sweepMs = tools.clock().monotonicMs() + tools.orphanAgeMs() / 24;
     }
 
@@ -85,11 +83,14 @@ final class Backups {
                 ended.tryComplete();
                 return;
             }
-            String now = done.succeeded() ? "" : String.valueOf(done.cause().getMessage());
-            if (!now.isEmpty() && !now.equals(said)) {
-                log.warn("What a restore needs is copied to the object store later: {}", now);
+            if (done.succeeded()) {
+                holdups.remove(this);
+            } else if (holdups.add(
+                    this, "the cluster", String.valueOf(done.cause().getMessage()))) {
+                log.warn(
+                        "What a restore needs is copied to the object store later: {}",
+                        done.cause().getMessage());
             }
-            said = now;
             vertx.setTimer(Math.max(1, intervalMs), ignored -> repeat(intervalMs));
         });
     }
@@ -105,10 +106,13 @@ final class Backups {
             }
         }
         leaders.keySet().retainAll(here);
-        troubles.keySet().retainAll(new HashSet<>(leaders.values()));
+        Set<Object> present = new HashSet<>(leaders.values());
+        present.add(this);
+        holdups.keepOnly(present::contains);
         Future<Void> all = Future.succeededFuture();
         for (LeaderBackup leader : List.copyOf(leaders.values())) {
             all = all.compose(before -> stopped ? Future.failedFuture("the node stops") : leader.round())
+                    .onSuccess(copied -> holdups.remove(leader))
                     .recover(failed -> passOver(leader, failed));
         }
         return all;
@@ -119,11 +123,15 @@ final class Backups {
         if (stopped || (failed instanceof StoreFailure && !StoreFailure.ofObject(failed))) {
             return Future.failedFuture(failed);
         }
-        String now = leader + " is copied for a restore later: " + failed.getMessage();
-        if (!now.equals(troubles.put(leader, now))) {
-            log.warn("{}", now);
+        if (holdups.add(leader, leader.toString(), String.valueOf(failed.getMessage()))) {
+            log.warn("{} is copied for a restore later: {}", leader, failed.getMessage());
         }
         return Future.succeededFuture();
+    }
+
+    /** What a restore would find older than it should; empty as a rule. Any thread. */
+    Optional<String> complaint() {
+        return holdups.complaint("What a restore needs is not copied to the object store, of");
     }
 
     /** Compacted logs, and what share groups have settled. */

@@ -27,7 +27,7 @@ record HoleRun(TopicPartition partition, long from, long next, String why) {
         return Optional.of("Records in the object store cannot be read: "
                 + runs.stream().limit(NAMED).map(HoleRun::describe).collect(Collectors.joining("; ")) + more + ". "
                 + first.why()
-                + " Put back what is missing as it was, or have groups go on behind it: millrace group reset-offsets GROUP --topic "
+                + " Have the store serve it as it was written, or have groups go on behind it: millrace group reset-offsets GROUP --topic "
                 + first.partition().topic() + ":" + first.partition().partition() + " --to " + first.next()
                 + " --execute");
     }

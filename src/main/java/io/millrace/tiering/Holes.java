@@ -143,7 +143,7 @@ final class Holes {
     }
 
     private String describe(Hole hole, long end) {
-        return "%s: offsets %d to %d are in the object store and cannot be read. %s Put it back as it was, or go on at offset %d."
+        return "%s: offsets %d to %d are in the object store and cannot be read. %s Have the store serve it as it was written, or go on at offset %d."
                 .formatted(
                         hole.hosted().topicPartition(),
                         hole.from(),

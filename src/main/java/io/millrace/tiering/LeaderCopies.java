@@ -16,7 +16,6 @@ import io.millrace.store.ObjectNames;
 import io.millrace.store.StoredSegment;
 import io.millrace.store.TierLedger;
 import io.millrace.store.TierLedger.Draft;
-import io.millrace.store.s3.StoreFailure;
 import io.millrace.store.s3.StoreSettings;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
@@ -50,9 +49,6 @@ final class LeaderCopies {
 
     /** Copied in this term, one behind the other, and in no list that counts: a cluster that takes no lists costs no second upload. */
     private final List<Copied> uploaded = new ArrayList<>();
-
-    /** What held the last round up; empty where it went well. */
-    private String said = "";
 
     private record Copied(StoredSegment segment, int lastEpoch) {}
 
@@ -305,16 +301,6 @@ final class LeaderCopies {
                     return Future.failedFuture(
                             ((Outcome.Refused<Boolean>) outcome).refusal().message());
                 });
-    }
-
-    /** Says once what holds this partition up, unless it is the store, which is said for all. */
-    void say(@Nullable Throwable cause) {
-        boolean ofStore = cause instanceof StoreFailure && !StoreFailure.ofObject(cause);
-        String now = cause == null || ofStore ? "" : String.valueOf(cause.getMessage());
-        if (!now.isEmpty() && !now.equals(said)) {
-            log.warn("{}: the work in the object store is left for later: {}", hosted.topicPartition(), now);
-        }
-        said = now;
     }
 
     /** Names what the store has of the partition, for whoever looks. */

@@ -57,7 +57,7 @@ public final class StoreHealth {
             trouble = new Trouble(before == null ? clock.monotonicMs() : before.sinceMs(), failure.sentence());
             if (before == null || !before.sentence().equals(failure.sentence())) {
                 log.warn(
-                        "{} Records stay on the disks until they can be copied, and readers of those in the store may have to wait.",
+                        "{} Records that cannot be copied stay on the disks, and readers of those in the store may have to wait.",
                         failure.sentence());
             }
         }
@@ -68,7 +68,7 @@ public final class StoreHealth {
         return trouble()
                 .filter(now -> clock.monotonicMs() - now.sinceMs() >= lastingMs)
                 .map(now -> now.sentence() + " It is so for " + awaySeconds()
-                        + " s; nothing is deleted from disks until records can be copied.");
+                        + " s; records that cannot be copied stay on the disks.");
     }
 
     /** Seconds since when it cannot be used; 0 while it can. */

@@ -11,6 +11,7 @@ import java.util.Optional;
 public final class StoreStanding {
     private final PartitionDirectory directory;
     private final StoreHealth health;
+    private final Holdups<HostedPartition> holdups;
     private final Clock clock;
 
     /**
@@ -24,9 +25,10 @@ public final class StoreStanding {
     /** For how long the store cannot be used, and why. Immutable. */
     public record Away(long seconds, String sentence) {}
 
-    StoreStanding(PartitionDirectory directory, StoreHealth health, Clock clock) {
+    StoreStanding(PartitionDirectory directory, StoreHealth health, Holdups<HostedPartition> holdups, Clock clock) {
         this.directory = directory;
         this.health = health;
+        this.holdups = holdups;
         this.clock = clock;
     }
 
@@ -46,8 +48,12 @@ public final class StoreStanding {
                 NextCopy.of(hosted, clock.nowMs()));
     }
 
-    /** Empty while the store answers this node. */
-    public Optional<Away> away() {
-        return health.trouble().map(trouble -> new Away(health.awaySeconds(), trouble.sentence()));
+    /** Empty while the store answers this node, and takes what it sends of a topic. */
+    public Optional<Away> away(TopicId topic) {
+        return health.trouble()
+                .map(trouble -> new Away(health.awaySeconds(), trouble.sentence()))
+                .or(() -> holdups.lasting(hosted -> hosted.topicId().equals(topic)).stream()
+                        .findFirst()
+                        .map(held -> new Away((clock.monotonicMs() - held.sinceMs()) / 1_000, held.why())));
     }
 }

@@ -9,6 +9,7 @@ import io.millrace.common.Outcome;
 import io.millrace.partition.HostedPartition;
 import io.millrace.partition.PartitionDirectory;
 import io.millrace.store.s3.ObjectStore.Listed;
+import io.millrace.store.s3.StoreFailure;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -21,6 +22,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,6 +43,7 @@ final class TierUpkeep {
     private final ClusterView cluster;
     private final TierTools tools;
     private final CopyChecks checks;
+    private final Holdups<HostedPartition> holdups;
     private final Map<HostedPartition, LeaderCopies> leaders = new HashMap<>();
     private final Deque<LeaderCopies> due = new ArrayDeque<>();
     private final Set<LeaderCopies> underWay = new HashSet<>();
@@ -65,6 +68,7 @@ final class TierUpkeep {
         this.directory = directory;
         this.cluster = cluster;
         this.tools = tools;
+        this.holdups = new Holdups<>(tools.clock());
     }
 
     void start(long intervalMs) {
@@ -95,6 +99,7 @@ final class TierUpkeep {
             }
         }
         leaders.keySet().retainAll(here);
+        holdups.keepOnly(here::contains);
         due.removeIf(leader -> !here.contains(leader.hosted()));
         pump();
         if (image.controllerId() == tools.nodeId()
@@ -111,7 +116,7 @@ final class TierUpkeep {
             leader.round().onComplete(done -> {
                 underWay.remove(leader);
                 if (!stopped) {
-                    leader.say(done.cause());
+                    note(leader.hosted(), done.cause());
                 }
                 if (done.succeeded() && done.result()) {
                     due.add(leader);
@@ -120,6 +125,24 @@ final class TierUpkeep {
                 pump();
             });
         }
+    }
+
+    /** Says once what holds a partition up, unless it is the store, which is said for all. */
+    private void note(HostedPartition hosted, @Nullable Throwable cause) {
+        if (cause == null) {
+            holdups.remove(hosted);
+            return;
+        }
+        String why = String.valueOf(cause.getMessage());
+        boolean ofStore = cause instanceof StoreFailure && !StoreFailure.ofObject(cause);
+        if (holdups.add(hosted, hosted.topicPartition().toString(), why) && !ofStore) {
+            log.warn("{}: the work in the object store is left for later: {}", hosted.topicPartition(), why);
+        }
+    }
+
+    /** Partitions whose rounds fail. Any thread. */
+    Holdups<HostedPartition> holdups() {
+        return holdups;
     }
 
     // ---- topics that are gone

@@ -3,6 +3,7 @@ package io.millrace.tiering;
 import io.millrace.cluster.TierKey;
 import io.millrace.cluster.TierMark;
 import io.millrace.common.AbortedTransaction;
+import io.millrace.common.Clock;
 import io.millrace.common.Quoted;
 import io.millrace.common.TimestampOffset;
 import io.millrace.partition.HostedPartition;
@@ -43,6 +44,9 @@ public final class TieredReads {
     /** Chunks that are read ahead for one who goes on and on. */
     private static final int MOST_AHEAD = 4;
 
+    private static final String SLOW =
+            "Look at the store and the network to it, and at remote.log.manager.fetch.max.bytes.per.second.";
+
     private final ChunkLoads loads;
     private final Vertx vertx;
     private final Context control;
@@ -59,6 +63,8 @@ public final class TieredReads {
 
     /** What readers wait for: a fetch of many partitions looks at all of them again whenever something has come for one. */
     private final Set<Wanted> wanted = ConcurrentHashMap.newKeySet();
+
+    private final Holdups<Wanted> waits;
 
     private record Wanted(TierKey key, long offset) {}
 
@@ -97,7 +103,8 @@ public final class TieredReads {
     /** The records cannot be read, and why. */
     public record Unreadable(String sentence) implements Found {}
 
-    TieredReads(ChunkLoads loads, Holes holes, Vertx vertx, Context control, BlockingPool files) {
+    TieredReads(ChunkLoads loads, Holes holes, Vertx vertx, Context control, BlockingPool files, Clock clock) {
+        this.waits = new Holdups<>(clock);
         this.times = new TimeSearch(loads, files);
         this.holes = holes;
         this.watch = new HoleWatch(loads, holes);
@@ -154,14 +161,19 @@ public final class TieredReads {
     private void want(HostedPartition hosted, TierMark mark, long offset) {
         Wanted what = new Wanted(keyOf(hosted), offset);
         if (wanted.add(what)) {
-            control.runOnContext(ignored -> load(hosted, mark, offset));
+            control.runOnContext(ignored -> {
+                waits.add(what, hosted.topicPartition() + " at offset " + offset, SLOW);
+                load(hosted, mark, offset);
+            });
         }
     }
 
     private void load(HostedPartition hosted, TierMark mark, long offset) {
         TierKey key = keyOf(hosted);
         loads.load(key, mark, offset).onComplete(done -> {
-            wanted.remove(new Wanted(key, offset));
+            Wanted what = new Wanted(key, offset);
+            waits.remove(what);
+            wanted.remove(what);
             if (done.succeeded()) {
                 failures.remove(key);
                 watch.well(hosted, offset);
@@ -226,6 +238,11 @@ public final class TieredReads {
     /** What readers miss, and what to do about it; empty where nothing is missing. */
     Optional<String> complaint() {
         return HoleRun.complaint(holes.runs());
+    }
+
+    /** What readers have long been waiting for; empty as a rule. */
+    Optional<String> waiting() {
+        return waits.complaint("Readers wait for the object store to send");
     }
 
     /** Where records can be read again from an offset on; itself where nothing is known to be missing. */

@@ -56,7 +56,7 @@ public final class Tiering {
     private static final int READ_CONNECTIONS = 16;
     private static final int UPLOAD_ATTEMPTS = 5;
 
-    /** In haste, and as many with patience. */
+    /** In haste; one more with patience follows. */
     private static final int READ_ATTEMPTS = 2;
 
     /** A read that is silent for so long is better sent again on another connection. */
@@ -123,14 +123,14 @@ public final class Tiering {
                         UPLOAD_ATTEMPTS,
                         pace(() -> inForce.get().copyBytesPerSecond())),
                 ports.clock());
-        StoreSettings reading = settings(
-                config,
-                credentials,
-                READ_CONNECTIONS,
-                READ_ATTEMPTS,
-                pace(() -> inForce.get().fetchBytesPerSecond()));
-        this.downloads = new ObjectStore(ports.vertx(), reading, ports.clock(), HASTE_MS);
-        this.slowDownloads = new ObjectStore(ports.vertx(), reading, ports.clock());
+        Pace reading = pace(() -> inForce.get().fetchBytesPerSecond());
+        this.downloads = new ObjectStore(
+                ports.vertx(),
+                settings(config, credentials, READ_CONNECTIONS, READ_ATTEMPTS, reading),
+                ports.clock(),
+                HASTE_MS);
+        this.slowDownloads = new ObjectStore(
+                ports.vertx(), settings(config, credentials, READ_CONNECTIONS, 1, reading), ports.clock());
         Supplier<ObjectNames> names =
                 () -> new ObjectNames(config.prefix(), ports.cluster().image().clusterId());
         this.trial = new StoreTrial(
@@ -150,7 +150,7 @@ public final class Tiering {
                 ports.clock());
         StoreAccess forReads = new StoreAccess(slowDownloads, names, health, trial).firstOver(downloads);
         ChunkLoads loads = new ChunkLoads(forReads, traffic, cache, files, directory, control);
-        this.reads = new TieredReads(loads, new Holes(ports.clock()), ports.vertx(), control, files);
+        this.reads = new TieredReads(loads, new Holes(ports.clock()), ports.vertx(), control, files, ports.clock());
         TierTools tools = new TierTools(
                 ports.nodeId(),
                 access,
@@ -250,7 +250,7 @@ public final class Tiering {
 
     /** How far the copies of topics are. */
     public StoreStanding standing() {
-        return new StoreStanding(ports.directory(), health, ports.clock());
+        return new StoreStanding(ports.directory(), health, upkeep.holdups(), ports.clock());
     }
 
     public StoreHealth health() {
@@ -261,6 +261,13 @@ public final class Tiering {
     public Map<String, String> complaints(long lastingMs) {
         Map<String, String> complaints = new TreeMap<>();
         health.complaint(lastingMs).ifPresent(sentence -> complaints.put(AWAY, sentence));
+        if (health.trouble().isEmpty()) {
+            upkeep.holdups()
+                    .complaint("Copies to the object store and deletions there fail for")
+                    .ifPresent(sentence -> complaints.put("remote_copies_held_up", sentence));
+            backups.complaint().ifPresent(sentence -> complaints.put("remote_backups_held_up", sentence));
+            reads.waiting().ifPresent(sentence -> complaints.put("remote_reads_held_up", sentence));
+        }
         reads.complaint().ifPresent(sentence -> complaints.put("remote_records_unreadable", sentence));
         checks.complaint().ifPresent(sentence -> complaints.put("remote_copies_missing", sentence));
         twins.complaint().ifPresent(sentence -> complaints.put("remote_store_shared", sentence));

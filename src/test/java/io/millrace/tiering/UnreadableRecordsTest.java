@@ -324,6 +324,28 @@ class UnreadableRecordsTest {
 
         assertThat(read(baseOffset(keys.get(11)), 20_000)).isNotEqualTo(Outcome.done(0));
         assertThat(tiering.health().trouble()).isEmpty();
+        clock.advanceMs(Holdups.PATIENCE_MS);
+        assertThat(tiering.complaints(0).get("remote_reads_held_up")).contains("at offset 0", "and 7 more");
+    }
+
+    @Test
+    void saysWhenAStoreThatPassesEveryTrialTakesNoSegments() {
+        String alert = "remote_copies_held_up";
+        memory.forbid((method, key) -> method.equals("PUT") && key.endsWith(".seg"));
+        write();
+
+        Await.until("the alert", () -> {
+            clock.advanceMs(10_000);
+            return tiering.complaints(0).containsKey(alert);
+        });
+        assertThat(tiering.complaints(0).get(alert))
+                .contains(hosted().topicPartition().toString(), "403");
+        assertThat(tiering.standing().away(nodes.topicId).orElseThrow().sentence())
+                .contains("403");
+
+        memory.forbid((method, key) -> false);
+        Await.until("it ends", () -> tiering.complaints(0).isEmpty());
+        assertThat(tiering.standing().away(nodes.topicId)).isEmpty();
     }
 
     @Test

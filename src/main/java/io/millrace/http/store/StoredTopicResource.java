@@ -65,7 +65,7 @@ public final class StoredTopicResource {
         JsonArray here = new JsonArray();
         standing.ifPresent(store -> {
             store.of(views.topic(request).id()).forEach(led -> here.add(toJson(led)));
-            store.away()
+            store.away(views.topic(request).id())
                     .ifPresent(away -> here.add(new JsonObject()
                             .put("broker", nodeId)
                             .put("seconds", away.seconds())
