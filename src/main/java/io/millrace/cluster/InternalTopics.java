@@ -19,6 +19,9 @@ public final class InternalTopics {
     /** Which files the tables of topics consist of. */
     public static final String TABLES = "__tables";
 
+    /** Schemas, in the records of Confluent's registry; unlike the others, clients may write it. */
+    public static final String SCHEMAS = "_schemas";
+
     private static final Set<String> NAMES =
             Set.of(CONSUMER_OFFSETS, TRANSACTION_STATE, SHARE_GROUP_STATE, AUDIT, TABLES);
 
@@ -27,6 +30,11 @@ public final class InternalTopics {
     /** Whether clients must keep their hands off this topic. */
     public static boolean contains(String topic) {
         return NAMES.contains(topic);
+    }
+
+    /** Whether nodes make their state from the files of this topic, so that none of it may be in the object store alone. */
+    public static boolean isReplayed(String topic) {
+        return topic.equals(SCHEMAS) || (contains(topic) && !topic.equals(AUDIT));
     }
 
     /** Whether every record counts: those of share groups build on each other, and events have no key. Of others, the last one of a key does. */

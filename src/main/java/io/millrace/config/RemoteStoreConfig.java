@@ -32,6 +32,8 @@ public record RemoteStoreConfig(
         Optional<String> accessKey,
         Secret secretKey,
         Optional<Path> credentialsFile,
+        Optional<Path> truststore,
+        Secret truststorePassword,
         boolean checksum,
         long intervalMs,
         long deleteDelayMs,
@@ -61,6 +63,8 @@ public record RemoteStoreConfig(
                 given(values, "remote.store.access.key"),
                 values.secret("remote.store.secret.key"),
                 given(values, "remote.store.credentials.file").map(Path::of),
+                given(values, "remote.store.truststore.location").map(Path::of),
+                values.secret("remote.store.truststore.password"),
                 values.word("remote.store.checksum").equals("crc32c"),
                 values.number("remote.log.manager.task.interval.ms"),
                 values.number("remote.delete.delay.ms"),
@@ -93,6 +97,11 @@ public record RemoteStoreConfig(
         if (given(values, "remote.store.access.key").isPresent()
                 && values.secret("remote.store.secret.key").isEmpty()) {
             return Optional.of("remote.store.access.key needs remote.store.secret.key.");
+        }
+        String bucket = given(values, "remote.store.bucket").orElseThrow();
+        if (bucket.contains("/")) {
+            return Optional.of("Invalid value '" + bucket
+                    + "' for remote.store.bucket: it is the name alone. A folder in it is remote.store.prefix.");
         }
         String prefix = given(values, "remote.store.prefix").orElse("");
         if (NOT_A_FOLDER.matcher(prefix(prefix)).find()) {

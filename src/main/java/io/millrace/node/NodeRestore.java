@@ -35,13 +35,21 @@ public final class NodeRestore implements Restoration {
                 .orElseThrow(
                         () -> CommandFailure.usage(
                                 "No object store is set: give the settings that the node had, with remote.log.storage.system.enable=true and remote.store.bucket."));
-        StoredCluster cluster = new StoredCluster(remote, environment, clock);
+        StoredCluster cluster = open(remote, environment, clock);
         try {
             new NewDirectories(config.logDirs()).requireEmpty();
             return new NodeRestore(config, cluster, cluster.plan(id, config.nodeId()));
         } catch (IOException refused) {
             cluster.close();
             throw failure(refused);
+        }
+    }
+
+    private static StoredCluster open(RemoteStoreConfig remote, Map<String, String> environment, Clock clock) {
+        try {
+            return new StoredCluster(remote, environment, clock);
+        } catch (IOException unusable) {
+            throw failure(unusable);
         }
     }
 

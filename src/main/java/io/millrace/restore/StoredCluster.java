@@ -29,9 +29,14 @@ public final class StoredCluster implements AutoCloseable {
     private final RemoteStoreConfig config;
 
     /** Makes the way to the store; nothing is asked of it yet. */
-    public StoredCluster(RemoteStoreConfig config, Map<String, String> environment, Clock clock) {
+    public StoredCluster(RemoteStoreConfig config, Map<String, String> environment, Clock clock) throws IOException {
         this.config = config;
-        this.store = Tiering.reader(vertx, config, environment, clock);
+        try {
+            this.store = Tiering.reader(vertx, config, environment, clock);
+        } catch (IOException unusable) {
+            vertx.close().await();
+            throw unusable;
+        }
     }
 
     /** Where the objects are, for people. */

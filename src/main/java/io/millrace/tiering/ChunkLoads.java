@@ -39,6 +39,8 @@ final class ChunkLoads {
     /** Those beside them that did not come at once, and may hang for minutes. */
     private static final int MOST_SLOW = 4;
 
+    private static final long SLOW_WAIT_MS = 60_000;
+
     /** Chunks that wait for their turn; readers of more wait as long as they like, and ask again. */
     private static final int MOST_WAITING = 10_000;
 
@@ -227,14 +229,15 @@ final class ChunkLoads {
         if (!underWay.containsKey(place) && turns.waiting() + secondTurns.waiting() >= MOST_WAITING) {
             return Future.failedFuture(new BusyException());
         }
-        return once(
-                place,
-                () -> traffic.fetches()
-                        .count(
-                                wanted.sizeBytes(),
-                                store.ask(
-                                        hasty -> turns.run(() -> download(hasty, place, wanted)),
-                                        patient -> secondTurns.run(() -> download(patient, place, wanted)))));
+        return once(place, () -> traffic.fetches().count(wanted.sizeBytes(), bring(place, wanted)));
+    }
+
+    /** One that has long waited behind chunks that hang gets quick tries again: its own trouble may be over. */
+    private Future<StoredChunk> bring(Place place, SegmentTail.Chunk wanted) {
+        return store.ask(
+                hasty -> turns.run(() -> download(hasty, place, wanted)),
+                patient -> secondTurns.run(
+                        () -> download(patient, place, wanted), SLOW_WAIT_MS, () -> bring(place, wanted)));
     }
 
     /** Whether a chunk that is wanted now has to wait for others. */

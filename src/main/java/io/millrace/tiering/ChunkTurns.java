@@ -24,6 +24,27 @@ final class ChunkTurns {
         return turn().compose(now -> load.get()).onComplete(done -> passOn());
     }
 
+    /** The same for one that does something else when it has waited so long. */
+    <T> Future<T> run(Supplier<Future<T>> load, long mostWaitMs, Supplier<Future<T>> instead) {
+        if (!isBusy()) {
+            return run(load);
+        }
+        Promise<Void> turn = Promise.promise();
+        waiting.add(turn);
+        long timer = control.owner().setTimer(mostWaitMs, late -> {
+            if (waiting.remove(turn)) {
+                turn.fail("no turn");
+            }
+        });
+        return turn.future()
+                .compose(
+                        now -> {
+                            control.owner().cancelTimer(timer);
+                            return load.get().onComplete(done -> passOn());
+                        },
+                        late -> instead.get());
+    }
+
     /** Whether a chunk that is wanted now has to wait for others. */
     boolean isBusy() {
         return underWay >= most;

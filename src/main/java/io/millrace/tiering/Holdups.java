@@ -47,6 +47,10 @@ final class Holdups<K> {
         return OBJECT.matcher(why).replaceAll("");
     }
 
+    boolean has(K work) {
+        return holdups.containsKey(work);
+    }
+
     void remove(K work) {
         holdups.remove(work);
     }

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -35,6 +36,7 @@ final class TierUpkeep {
     private static final Logger log = LoggerFactory.getLogger(TierUpkeep.class);
 
     private static final int AT_ONCE = 4;
+    private static final int FAILED_AT_ONCE = 2;
     private static final int MOST_SWEPT = 100;
 
     private final Vertx vertx;
@@ -110,8 +112,11 @@ final class TierUpkeep {
     }
 
     private void pump() {
-        while (!stopped && underWay.size() < AT_ONCE && !due.isEmpty()) {
-            LeaderCopies leader = due.removeFirst();
+        while (!stopped && underWay.size() < AT_ONCE) {
+            LeaderCopies leader = next();
+            if (leader == null) {
+                return;
+            }
             underWay.add(leader);
             leader.round().onComplete(done -> {
                 underWay.remove(leader);
@@ -125,6 +130,20 @@ final class TierUpkeep {
                 pump();
             });
         }
+    }
+
+    /** Those whose last round failed may hang again, and get only some of the places. */
+    private @Nullable LeaderCopies next() {
+        boolean takesFailed =
+                underWay.stream().filter(leader -> holdups.has(leader.hosted())).count() < FAILED_AT_ONCE;
+        for (Iterator<LeaderCopies> waiting = due.iterator(); waiting.hasNext(); ) {
+            LeaderCopies leader = waiting.next();
+            if (takesFailed || !holdups.has(leader.hosted())) {
+                waiting.remove();
+                return leader;
+            }
+        }
+        return null;
     }
 
     /** Says once what holds a partition up, unless it is the store, which is said for all. */

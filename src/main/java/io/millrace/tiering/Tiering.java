@@ -15,11 +15,8 @@ import io.millrace.partition.HostedPartition;
 import io.millrace.partition.PartitionDirectory;
 import io.millrace.partition.waiting.BlockingPool;
 import io.millrace.store.ObjectNames;
-import io.millrace.store.s3.Checksums;
 import io.millrace.store.s3.ObjectStore;
 import io.millrace.store.s3.Pace;
-import io.millrace.store.s3.StoreAddress;
-import io.millrace.store.s3.StoreSettings;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -106,31 +103,26 @@ public final class Tiering {
      * Makes the parts; nothing is asked of the store yet.
      *
      * @param inForce the settings as they are now: limits of speed may change while the node runs
-     * @throws IOException the directory for what is read cannot be emptied
+     * @throws IOException the directory for what is read cannot be emptied, or the file that says whom to trust cannot be used
      */
     public Tiering(Ports ports, Supplier<RemoteStoreConfig> inForce) throws IOException {
         this.ports = ports;
         this.config = inForce.get();
         this.credentials = new StoreCredentials(config, ports.environment());
+        StoreWays ways = new StoreWays(config, credentials);
         this.health = new StoreHealth(ports.clock());
         this.files = new BlockingPool(ports.vertx(), "millrace-tier", 4);
         this.uploads = new ObjectStore(
                 ports.vertx(),
-                settings(
-                        config,
-                        credentials,
+                ways.settings(
                         UPLOAD_CONNECTIONS,
                         UPLOAD_ATTEMPTS,
                         pace(() -> inForce.get().copyBytesPerSecond())),
                 ports.clock());
         Pace reading = pace(() -> inForce.get().fetchBytesPerSecond());
         this.downloads = new ObjectStore(
-                ports.vertx(),
-                settings(config, credentials, READ_CONNECTIONS, READ_ATTEMPTS, reading),
-                ports.clock(),
-                HASTE_MS);
-        this.slowDownloads = new ObjectStore(
-                ports.vertx(), settings(config, credentials, READ_CONNECTIONS, 1, reading), ports.clock());
+                ports.vertx(), ways.settings(READ_CONNECTIONS, READ_ATTEMPTS, reading), ports.clock(), HASTE_MS);
+        this.slowDownloads = new ObjectStore(ports.vertx(), ways.settings(READ_CONNECTIONS, 1, reading), ports.clock());
         Supplier<ObjectNames> names =
                 () -> new ObjectNames(config.prefix(), ports.cluster().image().clusterId());
         this.trial = new StoreTrial(
@@ -175,22 +167,9 @@ public final class Tiering {
 
     /** A way to the store for who only reads, without a node. */
     public static ObjectStore reader(
-            Vertx vertx, RemoteStoreConfig config, Map<String, String> environment, Clock clock) {
-        StoreCredentials credentials = new StoreCredentials(config, environment);
-        return new ObjectStore(
-                vertx, settings(config, credentials, READ_CONNECTIONS, UPLOAD_ATTEMPTS, Pace.FREE), clock);
-    }
-
-    private static StoreSettings settings(
-            RemoteStoreConfig config, StoreCredentials credentials, int connections, int attempts, Pace pace) {
-        return new StoreSettings(
-                new StoreAddress(config.endpoint(), config.region(), config.bucket(), config.pathStyle()),
-                credentials,
-                config.checksum() ? Checksums.CRC32C : Checksums.NONE,
-                StoreSettings.PART_BYTES,
-                connections,
-                attempts,
-                pace);
+            Vertx vertx, RemoteStoreConfig config, Map<String, String> environment, Clock clock) throws IOException {
+        StoreWays ways = new StoreWays(config, new StoreCredentials(config, environment));
+        return new ObjectStore(vertx, ways.settings(READ_CONNECTIONS, UPLOAD_ATTEMPTS, Pace.FREE), clock);
     }
 
     /** What a run before has read is worth nothing any more. */

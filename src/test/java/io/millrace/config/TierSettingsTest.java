@@ -40,6 +40,13 @@ class TierSettingsTest {
                 .isEqualTo(prefix.endsWith("/") ? prefix : prefix + "/");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"records/kafka", "s3://records"})
+    void refusesABucketWithAFolder(String bucket) {
+        assertThat(BROKER.with("remote.store.bucket", bucket).complaint().orElseThrow())
+                .contains("the name alone");
+    }
+
     @Test
     void disksKeepEverythingWhereNothingIsCopied() {
         assertThat(complaint("remote.log.copy.disable", "true", "local.retention.ms", "1000"))

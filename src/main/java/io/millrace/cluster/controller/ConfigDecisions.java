@@ -95,6 +95,7 @@ final class ConfigDecisions {
                 ConfigTable.TOPIC, before, TopicConfig.of(broker, before).describe(), command);
         if (after instanceof Outcome.Done<Map<String, String>> done) {
             Optional<String> complaint = TopicConfig.complaint(broker, done.value())
+                    .or(() -> TopicDecisions.tieringComplaint(name, done.value()))
                     .or(() -> TopicConfig.of(broker, done.value())
                             .tier()
                             .complaintAfter(TopicConfig.of(broker, before).tier()));

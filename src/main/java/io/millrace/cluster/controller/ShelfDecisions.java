@@ -3,6 +3,7 @@ package io.millrace.cluster.controller;
 import io.millrace.cluster.BrokerRegistration;
 import io.millrace.cluster.ChangeKind;
 import io.millrace.cluster.ClusterState;
+import io.millrace.cluster.InternalTopics;
 import io.millrace.cluster.MetadataChange;
 import io.millrace.cluster.MetadataChange.TopicCreated;
 import io.millrace.cluster.MetadataChange.TopicShelved;
@@ -82,6 +83,9 @@ public final class ShelfDecisions {
                     "There is a topic " + name
                             + " again: bring the deleted one back under another name (--as), or delete"
                             + " that one first.");
+        }
+        if (!newName.equals(name) && (InternalTopics.contains(newName) || InternalTopics.isReplayed(newName))) {
+            return refuse(Reason.INVALID_TOPIC, "Nodes keep " + newName + " for themselves: choose another name.");
         }
         Optional<Refusal> unusable = TopicDecisions.unusable(state.image(), newName);
         if (unusable.isPresent()) {

@@ -2,6 +2,7 @@ package io.millrace.cluster.controller;
 
 import io.millrace.cluster.ClusterImage;
 import io.millrace.cluster.EffectiveConfigs;
+import io.millrace.cluster.InternalTopics;
 import io.millrace.cluster.MetadataChange.PartitionsAdded;
 import io.millrace.cluster.MetadataChange.TopicCreated;
 import io.millrace.cluster.MirrorLink;
@@ -42,9 +43,25 @@ final class TopicDecisions {
             return new Outcome.Refused<>(refused.refusal());
         }
         Map<String, String> overrides = ((Outcome.Done<Map<String, String>>) configs).value();
+        Optional<String> misplaced = tieringComplaint(command.name(), overrides);
+        if (misplaced.isPresent()) {
+            return Outcome.refused(Reason.INVALID_CONFIG, misplaced.get());
+        }
         return partitions(image, command)
                 .map(partitions -> new TopicCreated(
                         new TopicRegistration(TopicId.random(random), command.name(), overrides, partitions)));
+    }
+
+    /** Why a topic of this name cannot have the object store that its settings want; empty as a rule. */
+    static Optional<String> tieringComplaint(String name, Map<String, String> overrides) {
+        return InternalTopics.isReplayed(name)
+                        && Boolean.parseBoolean(overrides
+                                .getOrDefault("remote.storage.enable", "")
+                                .trim())
+                ? Optional.of(
+                        name
+                                + " cannot have remote.storage.enable: nodes read it from their disks at each start. It is copied for a restore without that.")
+                : Optional.empty();
     }
 
     /** Why no new topic can have a name; empty when it can. */

@@ -81,6 +81,22 @@ final class RemoteKeys {
                                         + " aws_session_token, as AWS's tools have it; read again when it changes.")
                         .unset(),
                 broker(
+                                "remote.store.truststore.location",
+                                STRING,
+                                "",
+                                any(),
+                                "File with the certificates of the authorities that vouch for the store's own certificate: JKS,"
+                                        + " PKCS12 or PEM. Unset: those that the JDK knows.")
+                        .unset(),
+                broker(
+                                "remote.store.truststore.password",
+                                PASSWORD,
+                                "",
+                                any(),
+                                "Password of remote.store.truststore.location; a PEM file has none.")
+                        .unset()
+                        .confidential(),
+                broker(
                                 "remote.store.prefix",
                                 STRING,
                                 "",

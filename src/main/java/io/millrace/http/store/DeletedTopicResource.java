@@ -15,6 +15,7 @@ import io.millrace.http.ApiRequest;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
 import io.millrace.http.RequestRefused;
+import io.millrace.http.Right;
 import io.millrace.http.RouteTable;
 import io.millrace.service.metadata.TopicService;
 import io.vertx.core.Future;
@@ -46,6 +47,8 @@ public final class DeletedTopicResource {
         return topics.deleted().map(outcome -> {
             JsonArray shown = new JsonArray();
             Problems.valueOf(outcome).stream()
+                    .filter(shelved -> request.rights()
+                            .have(Right.onTopic(DESCRIBE, shelved.topic().name())))
                     .sorted(Comparator.<ShelvedTopic, String>comparing(
                                     shelved -> shelved.topic().name())
                             .thenComparing(ShelvedTopic::untilMs, Comparator.reverseOrder()))

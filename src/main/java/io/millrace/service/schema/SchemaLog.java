@@ -1,6 +1,7 @@
 package io.millrace.service.schema;
 
 import io.millrace.cluster.ClusterView;
+import io.millrace.cluster.InternalTopics;
 import io.millrace.cluster.TopicRegistration;
 import io.millrace.common.Outcome;
 import io.millrace.common.Refusal.Reason;
@@ -23,7 +24,7 @@ import java.util.Optional;
 /** Reads {@code _schemas} on the node that leads it, from any node. Thread-safe because it has no state of its own. */
 public final class SchemaLog {
     /** Where the registry keeps its records: the usual name, so that a topic of another registry is found. */
-    public static final String TOPIC = "_schemas";
+    public static final String TOPIC = InternalTopics.SCHEMAS;
 
     private static final int PATIENCE_MS = 3_000;
     private static final int READ_BYTES = 1 << 20;

@@ -29,6 +29,7 @@ public final class ObjectStore {
 
     private final Vertx vertx;
     private final StoreSettings settings;
+    private final Clock clock;
     private final StoreClient client;
     private volatile boolean closed;
 
@@ -40,6 +41,7 @@ public final class ObjectStore {
     public ObjectStore(Vertx vertx, StoreSettings settings, Clock clock, int silenceMs) {
         this.vertx = vertx;
         this.settings = settings;
+        this.clock = clock;
         this.client = new StoreClient(vertx, settings, clock, silenceMs);
     }
 
@@ -256,8 +258,10 @@ public final class ObjectStore {
 
     /** The same request sent twice does no harm: what a key names never changes. */
     private Future<StoreAnswer> again(Supplier<Future<StoreAnswer>> attempt, int number) {
+        long beganMs = clock.monotonicMs();
         return attempt.get().recover(failed -> {
-            if (closed || number >= settings.attempts() || !StoreFailure.temporary(failed)) {
+            boolean hung = clock.monotonicMs() - beganMs >= SILENCE_MS; // Other work has waited long enough for this.
+            if (closed || hung || number >= settings.attempts() || !StoreFailure.temporary(failed)) {
                 return Future.failedFuture(failed);
             }
             Promise<StoreAnswer> later = Promise.promise();

@@ -11,6 +11,7 @@ import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.PoolOptions;
 import io.vertx.core.http.RequestOptions;
 import io.vertx.core.net.OpenSSLEngineOptions;
+import io.vertx.core.net.TrustOptions;
 import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.util.SortedMap;
@@ -50,6 +51,7 @@ final class StoreClient {
         if (settings.address().tls() && OpenSSLEngineOptions.isAvailable()) {
             options.setSslEngineOptions(new OpenSSLEngineOptions()); // The JDK's own would take a core for 20 MB/s.
         }
+        settings.trust().map(TrustOptions::wrap).ifPresent(options::setTrustOptions);
         this.client = vertx.createHttpClient(
                 options,
                 new PoolOptions().setHttp1MaxSize(settings.connections()).setMaxWaitQueueSize(MOST_WAITING));

@@ -16,6 +16,13 @@ final class StoreErrors {
         XmlFields fields = XmlFields.of(answer.body());
         String code = fields.first("Code");
         String object = "The object " + request.key() + " in " + address;
+        if (answer.status() == 507) {
+            return inDoubt(
+                    refused(address, "the store is full (" + code + "). Make room there."),
+                    request,
+                    object,
+                    "507, it is full");
+        }
         if (answer.status() == 429
                 || answer.status() >= 500
                 || code.equals("RequestTimeout")
@@ -86,7 +93,10 @@ final class StoreErrors {
         String said = Quoted.inside(code.isEmpty() ? text(answer.body()) : words(code, fields.first("Message")));
         boolean forbidden = answer.status() == 403 || answer.status() == 401;
         StoreFailure failure = forbidden
-                ? refused(address, "the access key may not " + deed(request) + " there. Give it the right to.")
+                ? refused(
+                        address,
+                        "the access key may not " + deed(request) + " there (" + said
+                                + "). Check the keys, and give them the right to.")
                 : refused(address, "the store answered " + answer.status() + " (" + said + ").");
         return inDoubt(failure, request, object, answer.status() + " (" + said + ")");
     }
@@ -128,11 +138,10 @@ final class StoreErrors {
     /** For a request that got no answer. A store may hang on some objects alone, as Ceph does while the disks that have them are away. */
     static StoreFailure silent(StoreAddress address, StoreRequest request, Throwable cause) {
         StoreFailure failure = silent(address, cause);
-        boolean readsObject =
-                request.method().equals(HttpMethod.GET) && !request.key().isEmpty();
-        return readsObject && !(cause instanceof StoreFailure)
-                ? failure.unlessAlone("The object " + request.key() + " in " + address
-                        + " is one that the store does not read, unlike others: no whole answer comes.")
+        return !request.key().isEmpty() && !(cause instanceof StoreFailure)
+                ? failure.unlessAlone(
+                        "The object " + request.key() + " in " + address + " is one that the store does not "
+                                + deed(request) + ", unlike others: no whole answer comes.")
                 : failure;
     }
 
@@ -146,7 +155,7 @@ final class StoreErrors {
                         Kind.TEMPORARY,
                         "The object store (" + address + ") does not answer: " + SocketReasons.of(cause) + "."
                                 + (cause instanceof SSLException
-                                        ? " Check whether remote.store.endpoint speaks https, and whether Java trusts its certificate."
+                                        ? " Check whether remote.store.endpoint speaks https, and whether its certificate is for that host and by an authority that Java or remote.store.truststore.location knows."
                                         : ""));
     }
 }

@@ -1,6 +1,8 @@
 package io.millrace.store.s3;
 
+import java.util.Optional;
 import java.util.function.Supplier;
+import javax.net.ssl.TrustManagerFactory;
 
 /**
  * How to reach a store. Immutable.
@@ -9,6 +11,7 @@ import java.util.function.Supplier;
  * @param partBytes size of the pieces of large objects; stores want at least 5 MiB
  * @param connections most at the same time
  * @param pace of uploads
+ * @param trust who may vouch for the store; empty: those that the JDK knows
  */
 public record StoreSettings(
         StoreAddress address,
@@ -17,6 +20,19 @@ public record StoreSettings(
         long partBytes,
         int connections,
         int attempts,
-        Pace pace) {
+        Pace pace,
+        Optional<TrustManagerFactory> trust) {
     public static final long PART_BYTES = 16 << 20;
+
+    /** For a store that the JDK trusts, or without TLS. */
+    public StoreSettings(
+            StoreAddress address,
+            Supplier<Credentials> credentials,
+            Checksums checksums,
+            long partBytes,
+            int connections,
+            int attempts,
+            Pace pace) {
+        this(address, credentials, checksums, partBytes, connections, attempts, pace, Optional.empty());
+    }
 }

@@ -21,6 +21,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ShelfDecisionsTest {
     private static final TopicId ID = new TopicId(1, 1);
@@ -59,6 +61,18 @@ class ShelfDecisionsTest {
         assertThat(topic.partitions().get(0).leaderEpoch()).isEqualTo(6);
         assertThat(after.image().tier(ID, 0)).contains(MARK);
         assertThat(after.shelved()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"__transaction_state", "__consumer_offsets", "__millrace_audit", "_schemas"})
+    void noTopicComesBackAsOneThatNodesKeepForThemselves(String name) {
+        ClusterState cleared = deleted().apply(List.of(new DeletedTopicCleared(ID, 1)));
+
+        Decision<Outcome<TopicRegistration>> refused =
+                ShelfDecisions.restore(cleared, new RestoreTopic("t", Optional.empty(), Optional.of(name)));
+
+        assertThat(refused.changes()).isEmpty();
+        assertThat(refused.reply().toString()).contains("for themselves");
     }
 
     /** The accident is noticed when the topic was made again, and perhaps deleted again. */

@@ -1,0 +1,54 @@
+package io.millrace.tiering;
+
+import io.millrace.config.RemoteStoreConfig;
+import io.millrace.security.keys.KeySource;
+import io.millrace.security.keys.KeyStores;
+import io.millrace.security.keys.UnusableKeysException;
+import io.millrace.store.s3.Checksums;
+import io.millrace.store.s3.Credentials;
+import io.millrace.store.s3.Pace;
+import io.millrace.store.s3.StoreAddress;
+import io.millrace.store.s3.StoreSettings;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.function.Supplier;
+import javax.net.ssl.TrustManagerFactory;
+
+/** Makes the settings of each client of the store from those of a node. Immutable. */
+final class StoreWays {
+    private final RemoteStoreConfig config;
+    private final Supplier<Credentials> credentials;
+    private final Optional<TrustManagerFactory> trust;
+
+    /** @throws IOException the file that says whom to trust cannot be used */
+    StoreWays(RemoteStoreConfig config, Supplier<Credentials> credentials) throws IOException {
+        this.config = config;
+        this.credentials = credentials;
+        this.trust = trust(config);
+    }
+
+    private static Optional<TrustManagerFactory> trust(RemoteStoreConfig config) throws IOException {
+        if (config.truststore().isEmpty()) {
+            return Optional.empty();
+        }
+        KeySource file =
+                KeySource.file("remote.store.truststore", config.truststore().get(), config.truststorePassword());
+        try {
+            return Optional.of(KeyStores.trustManagers(file.authorities()));
+        } catch (UnusableKeysException unusable) {
+            throw new IOException(unusable.getMessage(), unusable);
+        }
+    }
+
+    StoreSettings settings(int connections, int attempts, Pace pace) {
+        return new StoreSettings(
+                new StoreAddress(config.endpoint(), config.region(), config.bucket(), config.pathStyle()),
+                credentials,
+                config.checksum() ? Checksums.CRC32C : Checksums.NONE,
+                StoreSettings.PART_BYTES,
+                connections,
+                attempts,
+                pace,
+                trust);
+    }
+}
