@@ -6,6 +6,9 @@ import io.millrace.store.s3.StoreFailure.Kind;
 
 /** Records that do not come from the object store because of the object that they are in, whoever asks for them. Immutable. */
 final class UnreadableRecords extends RuntimeException {
+    private static final String ELSEWHERE =
+            " If remote.store.endpoint, remote.store.bucket or remote.store.prefix was changed, nothing is lost: set it back, and give up no records.";
+
     private final String sentence;
     private final long from;
     private final long to;
@@ -28,9 +31,10 @@ final class UnreadableRecords extends RuntimeException {
 
     /** What a failure means where the list of all objects of a partition cannot be had. */
     static Throwable ofList(Throwable cause, TierMark mark) {
-        String more =
-                " It is the list of the partition's objects: nothing more is copied until it is back, or all records before offset "
-                        + mark.endOffset() + " are deleted.";
+        String more = " It is the list of the partition's objects."
+                + (StoreFailure.missing(cause) ? ELSEWHERE : "")
+                + " Without it nothing more is copied until it is back, or all records before offset "
+                + mark.endOffset() + " are deleted.";
         return StoreFailure.ofObject(cause)
                 ? new UnreadableRecords((StoreFailure) cause, more, mark.startOffset(), mark.endOffset(), false)
                 : cause;

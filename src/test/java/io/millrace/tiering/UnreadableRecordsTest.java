@@ -380,7 +380,8 @@ class UnreadableRecordsTest {
         write();
 
         Await.until("the alert", () -> tiering.complaints(0).containsKey(ALERT));
-        assertThat(tiering.complaints(0).get(ALERT)).contains(".manifest", "nothing more is copied", "offset " + end);
+        assertThat(tiering.complaints(0).get(ALERT))
+                .contains(".manifest", "remote.store.prefix was changed", "nothing more is copied", "offset " + end);
         assertThat(hosted().tier().orElseThrow().endOffset()).isEqualTo(end);
 
         await(Tiering.deleteBefore(nodes.metadata(1), 1, hosted(), end));
