@@ -34,6 +34,11 @@ final class SteadyProducer implements AutoCloseable {
 
     private static final String READ = "read:";
 
+    /** The client's own 5 ms are half of what a record takes, and hide as much of what others add. */
+    private static final String LINGER = "millrace.bench.linger.ms";
+
+    private static final int LINGER_MS = Integer.getInteger(LINGER, 5);
+
     private final ChildProcess process;
 
     /** How long records took. Immutable. */
@@ -50,6 +55,7 @@ final class SteadyProducer implements AutoCloseable {
                 ChildProcess.java(),
                 "-Xmx64m",
                 "-XX:+UseSerialGC",
+                "-D" + LINGER + "=" + LINGER_MS,
                 "-cp",
                 System.getProperty("java.class.path"),
                 SteadyProducer.class.getName(),
@@ -110,7 +116,8 @@ final class SteadyProducer implements AutoCloseable {
             String topic,
             AtomicReference<String> now,
             Map<String, ConcurrentLinkedQueue<Long>> nanos) {
-        try (KafkaProducer<byte[], byte[]> producer = Clients.bytesProducer(bootstrap, Map.of())) {
+        try (KafkaProducer<byte[], byte[]> producer =
+                Clients.bytesProducer(bootstrap, Map.of("linger.ms", LINGER_MS))) {
             while (true) {
                 long sentNanos = System.nanoTime();
                 ConcurrentLinkedQueue<Long> taken =
