@@ -6,6 +6,7 @@ import io.millrace.store.s3.StoreFailure.Kind;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClosedException;
 import io.vertx.core.http.HttpMethod;
+import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLException;
 
 /** Says in a sentence what a store does not like, and what to do. Stateless. */
@@ -146,7 +147,7 @@ final class StoreErrors {
     }
 
     private static StoreFailure silent(StoreAddress address, Throwable cause) {
-        if (cause instanceof HttpClosedException) {
+        if (cause instanceof HttpClosedException || cause instanceof TimeoutException) {
             return brokeOff(address);
         }
         return cause instanceof StoreFailure said
