@@ -131,7 +131,7 @@ final class Backups {
 
     /** What a restore would find older than it should; empty as a rule. Any thread. */
     Optional<String> complaint() {
-        return holdups.complaint("What a restore needs is not copied to the object store, of");
+        return holdups.complaint("Copies for a restore, or deletions of old ones, fail for");
     }
 
     /** Compacted logs, and what share groups have settled. */

@@ -139,7 +139,9 @@ final class StoreErrors {
     /** For a request that got no answer. A store may hang on some objects alone, as Ceph does while the disks that have them are away. */
     static StoreFailure silent(StoreAddress address, StoreRequest request, Throwable cause) {
         StoreFailure failure = silent(address, cause);
-        return !request.key().isEmpty() && !(cause instanceof StoreFailure)
+        // Deletions would go on to the next object, and wait as long for each.
+        boolean mayBeAlone = !request.key().isEmpty() && !request.method().equals(HttpMethod.DELETE);
+        return mayBeAlone && !(cause instanceof StoreFailure)
                 ? failure.unlessAlone(
                         "The object " + request.key() + " in " + address + " is one that the store does not "
                                 + deed(request) + ", unlike others: no whole answer comes.")
