@@ -8,18 +8,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Whether the object store answers as it should, and since when it does not. Says both in the log, once. Thread-safe because its fields are
- * volatile; one context writes them.
+ * Whether the object store answers as it should, and since when it does not. Says both in the log, once. Thread-safe because one immutable
+ * value is replaced.
  */
 public final class StoreHealth {
     private static final Logger log = LoggerFactory.getLogger(StoreHealth.class);
 
     private final Clock clock;
     private volatile @Nullable Trouble trouble;
-    private volatile boolean isRefusal;
 
     /** Why it cannot be used. Immutable. */
-    public record Trouble(long sinceMs, String sentence) {}
+    public record Trouble(long sinceMs, String sentence, boolean isRefusal) {}
 
     StoreHealth(Clock clock) {
         this.clock = clock;
@@ -44,7 +43,8 @@ public final class StoreHealth {
      * a reason that is known stays until a trial finds another.
      */
     void failedAtWork(Throwable cause) {
-        if (!(isRefusal && trouble != null && StoreFailure.temporary(cause))) {
+        if (!StoreFailure.temporary(cause)
+                || trouble().filter(Trouble::isRefusal).isEmpty()) {
             failed(cause);
         }
     }
@@ -53,8 +53,10 @@ public final class StoreHealth {
     void failed(Throwable cause) {
         if (cause instanceof StoreFailure failure && !StoreFailure.ofObject(cause)) {
             Trouble before = trouble;
-            isRefusal = !StoreFailure.temporary(failure);
-            trouble = new Trouble(before == null ? clock.monotonicMs() : before.sinceMs(), failure.sentence());
+            trouble = new Trouble(
+                    before == null ? clock.monotonicMs() : before.sinceMs(),
+                    failure.sentence(),
+                    !StoreFailure.temporary(failure));
             if (before == null || !before.sentence().equals(failure.sentence())) {
                 log.warn(
                         "{} Records that cannot be copied stay on the disks, and readers of those in the store may have to wait.",

@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
@@ -179,7 +180,8 @@ public final class TierRate {
                 StoreSettings.PART_BYTES,
                 1,
                 1,
-                Pace.FREE);
+                Pace.FREE,
+                Optional.empty());
         ObjectStore store = new ObjectStore(vertx, settings, SystemClock.INSTANCE);
         byte[] chunk = new byte[CHUNK_BYTES];
         int[] next = new int[1];

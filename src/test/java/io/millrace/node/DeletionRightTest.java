@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.cli.CommandRunner;
 import io.millrace.cli.terminal.CapturedConsole;
-import io.millrace.common.SystemClock;
 import io.millrace.testkit.HttpNode;
 import java.nio.file.Path;
 import java.util.stream.Stream;
@@ -30,12 +29,7 @@ class DeletionRightTest {
 
     private static String run(HttpNode broker, String... line) {
         CapturedConsole captured = new CapturedConsole("");
-        CommandRunner runner = new CommandRunner(
-                captured.console(),
-                request -> {
-                    throw new AssertionError("nothing is started");
-                },
-                SystemClock.INSTANCE);
+        CommandRunner runner = captured.runner();
         runner.run(Stream.concat(Stream.of(line), Stream.of("-b", broker.bootstrap()))
                 .toArray(String[]::new));
         return captured.out() + captured.err();

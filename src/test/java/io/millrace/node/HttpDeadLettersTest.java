@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.cli.CommandRunner;
 import io.millrace.cli.terminal.CapturedConsole;
-import io.millrace.common.SystemClock;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.ClientSession;
 import io.millrace.testkit.Clients;
@@ -281,12 +280,7 @@ class HttpDeadLettersTest {
 
     private static String command(String... args) {
         CapturedConsole captured = new CapturedConsole("");
-        CommandRunner runner = new CommandRunner(
-                captured.console(),
-                request -> {
-                    throw new AssertionError("nothing is started");
-                },
-                SystemClock.INSTANCE);
+        CommandRunner runner = captured.runner();
         List<String> all = new ArrayList<>(List.of(args));
         all.addAll(List.of("--http", http.uri().getAuthority()));
         int exitCode = runner.run(all.toArray(String[]::new));

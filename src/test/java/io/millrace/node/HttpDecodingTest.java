@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.cli.CommandRunner;
 import io.millrace.cli.terminal.CapturedConsole;
-import io.millrace.common.SystemClock;
 import io.millrace.testkit.HttpNode;
 import io.millrace.testkit.HttpProbe;
 import io.millrace.testkit.HttpProbe.Answer;
@@ -316,12 +315,7 @@ class HttpDecodingTest {
 
     private CapturedConsole command(int exitCode, String input, String... args) {
         CapturedConsole captured = new CapturedConsole(input);
-        CommandRunner runner = new CommandRunner(
-                captured.console(),
-                request -> {
-                    throw new AssertionError("nothing is started");
-                },
-                SystemClock.INSTANCE);
+        CommandRunner runner = captured.runner();
         List<String> all = new ArrayList<>(List.of(args));
         all.addAll(List.of("--http", http.uri().getAuthority(), "--bootstrap-server", node.bootstrap()));
         assertThat(runner.run(all.toArray(String[]::new))).as(captured.err()).isEqualTo(exitCode);

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.cli.CommandRunner;
 import io.millrace.cli.terminal.CapturedConsole;
-import io.millrace.common.SystemClock;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.HttpProbe;
 import io.millrace.testkit.HttpProbe.Answer;
@@ -80,12 +79,7 @@ class HttpOperationsTest {
 
     private String describedByCommand(String id) {
         CapturedConsole captured = new CapturedConsole("");
-        CommandRunner runner = new CommandRunner(
-                captured.console(),
-                request -> {
-                    throw new AssertionError("nothing is started");
-                },
-                SystemClock.INSTANCE);
+        CommandRunner runner = captured.runner();
         String address = nodes.http(0).uri().getAuthority();
         runner.run("transaction", "describe", id, "-b", nodes.bootstrap(), "--http", address);
         return captured.out() + captured.err();

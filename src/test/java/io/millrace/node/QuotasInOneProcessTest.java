@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.millrace.cli.CommandRunner;
 import io.millrace.cli.terminal.CapturedConsole;
-import io.millrace.common.SystemClock;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.Clients;
 import io.millrace.testkit.HttpNode;
@@ -200,12 +199,7 @@ class QuotasInOneProcessTest {
 
     private String run(String... line) {
         CapturedConsole captured = new CapturedConsole("");
-        CommandRunner runner = new CommandRunner(
-                captured.console(),
-                request -> {
-                    throw new AssertionError("nothing is started");
-                },
-                SystemClock.INSTANCE);
+        CommandRunner runner = captured.runner();
         String[] whole = Arrays.copyOf(line, line.length + 2);
         whole[line.length] = "-b";
         whole[line.length + 1] = broker.bootstrap();

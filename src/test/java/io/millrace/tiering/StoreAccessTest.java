@@ -21,6 +21,7 @@ import io.millrace.testkit.StoreServer;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import java.net.URI;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -59,7 +60,8 @@ class StoreAccessTest {
                         StoreSettings.PART_BYTES,
                         1,
                         1,
-                        Pace.FREE),
+                        Pace.FREE,
+                        Optional.empty()),
                 clock);
     }
 

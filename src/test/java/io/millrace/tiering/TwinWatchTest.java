@@ -15,6 +15,7 @@ import io.millrace.testkit.MemoryStore;
 import io.millrace.testkit.StoreServer;
 import io.vertx.core.Vertx;
 import java.net.URI;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -34,7 +35,8 @@ class TwinWatchTest {
                     StoreSettings.PART_BYTES,
                     1,
                     1,
-                    Pace.FREE),
+                    Pace.FREE,
+                    Optional.empty()),
             clock);
     private final TwinWatch first = process(1, "first");
 

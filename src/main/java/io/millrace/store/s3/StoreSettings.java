@@ -23,16 +23,4 @@ public record StoreSettings(
         Pace pace,
         Optional<TrustManagerFactory> trust) {
     public static final long PART_BYTES = 16 << 20;
-
-    /** For a store that the JDK trusts, or without TLS. */
-    public StoreSettings(
-            StoreAddress address,
-            Supplier<Credentials> credentials,
-            Checksums checksums,
-            long partBytes,
-            int connections,
-            int attempts,
-            Pace pace) {
-        this(address, credentials, checksums, partBytes, connections, attempts, pace, Optional.empty());
-    }
 }

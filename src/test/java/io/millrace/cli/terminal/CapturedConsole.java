@@ -1,5 +1,7 @@
 package io.millrace.cli.terminal;
 
+import io.millrace.cli.CommandRunner;
+import io.millrace.common.SystemClock;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -30,5 +32,15 @@ public final class CapturedConsole {
 
     public String err() {
         return err.toString(StandardCharsets.UTF_8);
+    }
+
+    /** Runs commands on this console; none of them may start a node. */
+    public CommandRunner runner() {
+        return new CommandRunner(
+                console(),
+                request -> {
+                    throw new AssertionError("nothing is started");
+                },
+                SystemClock.INSTANCE);
     }
 }

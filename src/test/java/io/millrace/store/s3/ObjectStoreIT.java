@@ -20,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
@@ -150,6 +151,7 @@ class ObjectStoreIT {
                 PART_BYTES,
                 8,
                 4,
-                Pace.FREE);
+                Pace.FREE,
+                Optional.empty());
     }
 }

@@ -25,6 +25,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -205,7 +206,8 @@ class StoreClientTest {
                 StoreSettings.PART_BYTES,
                 1,
                 1,
-                Pace.FREE);
+                Pace.FREE,
+                Optional.empty());
         return new StoreClient(nodes, settings, SystemClock.INSTANCE, silenceMs);
     }
 
