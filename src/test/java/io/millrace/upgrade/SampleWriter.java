@@ -1,0 +1,219 @@
+package io.millrace.upgrade;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.millrace.testkit.Await;
+import io.millrace.testkit.ClientSession;
+import io.millrace.testkit.FatJarNode;
+import io.millrace.testkit.HttpProbe;
+import io.millrace.testkit.StoreServer;
+import io.vertx.core.json.JsonObject;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.Serdes;
+import org.apache.kafka.streams.KafkaStreams;
+import org.apache.kafka.streams.StreamsBuilder;
+import org.apache.kafka.streams.kstream.Consumed;
+import org.apache.kafka.streams.kstream.Materialized;
+import org.apache.kafka.streams.state.Stores;
+
+/**
+ * Writes the input of {@link SampleDataIT}. Run it on the test class path with {@code -Dmillrace.it.jar=JAR}, the jar of the version to record, and
+ * the argument {@code src/test/resources/upgrade/COMMIT.zip}. An archive that is checked in is never written again.
+ */
+public final class SampleWriter {
+    private final ClientSession session;
+    private final HttpProbe http;
+    private final KafkaProducer<String, String> producer;
+
+    private SampleWriter(FatJarNode node, ClientSession session) {
+        this.session = session;
+        this.http = new HttpProbe(node.http());
+        this.producer = session.producer(Map.of());
+    }
+
+    public static void main(String[] arguments) throws Exception {
+        Sample sample = new Sample(Files.createTempDirectory("sample"));
+        try (StoreServer store = sample.store();
+                FatJarNode source = sample.source();
+                FatJarNode node = sample.node("node", store, source)) {
+            // Relative, so that no file holds a path of the machine that wrote it.
+            source.set("log.dirs", "data");
+            node.set("log.dirs", "data");
+            node.set("remote.log.manager.task.interval.ms", "200");
+            node.set("remote.backup.interval.ms", "1000");
+            node.set("log.retention.check.interval.ms", "300");
+            store.start();
+            source.start();
+            node.start();
+            try (ClientSession session = new ClientSession(node)) {
+                SampleWriter writer = new SampleWriter(node, session);
+                writer.tieredTopic();
+                writer.compactedTopicWithTable();
+                writer.schemaAndAppendTable();
+                writer.producers();
+                writer.mirror(source);
+                writer.streamsGroup(sample.home());
+            }
+            Await.passing(Duration.ofSeconds(10)); // Several backup intervals; SampleDataIT checks the backups.
+            assertThat(node.terminate(Await.PATIENCE)).isZero();
+            assertThat(source.terminate(Await.PATIENCE)).isZero();
+        }
+        SampleArchive.pack(sample, Path.of(arguments[0]));
+    }
+
+    private void tieredTopic() throws Exception {
+        TopicPartition orders = new TopicPartition("orders", 0);
+        session.create(
+                "orders",
+                1,
+                Map.of("remote.storage.enable", "true", "segment.bytes", "1048576", "local.retention.bytes", "1"));
+        for (int offset = 0; offset < Sample.TIERED_RECORDS; offset++) {
+            send("orders", "order", Sample.tieredValue(offset));
+        }
+        Await.until(
+                "closed segments are in the bucket only",
+                () -> session.admin()
+                                .listOffsets(Map.of(orders, OffsetSpec.earliestLocal()))
+                                .partitionResult(orders)
+                                .get()
+                                .offset()
+                        == Sample.TIERED_RECORDS - 1);
+        session.admin()
+                .alterConsumerGroupOffsets("billing", Map.of(orders, new OffsetAndMetadata(2, "note")))
+                .all()
+                .get();
+    }
+
+    /** Three commits, so that the table has delete files for updates and for tombstones. */
+    private void compactedTopicWithTable() throws Exception {
+        session.create("stock", 1, Map.of("cleanup.policy", "compact", "table.enable", "true", "table.mode", "latest"));
+        for (String key : List.of("a", "b", "c", "d")) {
+            send("stock", key, key + 1);
+        }
+        commitTable("stock");
+        send("stock", "e", "e1");
+        send("stock", "f", "f1");
+        send("stock", "a", "a2");
+        commitTable("stock");
+        send("stock", "b", null);
+        send("stock", "e", null);
+        commitTable("stock");
+    }
+
+    private void schemaAndAppendTable() throws Exception {
+        String schema = new JsonObject().put("schema", Sample.SCHEMA).encode();
+        int id = http.post("/subjects/sales-value/versions", schema).json().getInteger("id");
+        session.create("sales", 2, Map.of("table.enable", "true"));
+        KafkaProducer<byte[], byte[]> avro = session.bytesProducer(Map.of());
+        for (int amount = 1; amount <= 4; amount++) {
+            byte[] value = ByteBuffer.allocate(11)
+                    .put((byte) 0)
+                    .putInt(id)
+                    .put((byte) (4 << 1))
+                    .put("Oslo".getBytes(StandardCharsets.UTF_8))
+                    .put((byte) (amount << 1))
+                    .array();
+            avro.send(new ProducerRecord<>("sales", amount % 2, null, value)).get();
+            if (amount % 2 == 0) {
+                commitTable("sales");
+            }
+        }
+    }
+
+    private void producers() throws Exception {
+        session.create("clicks", 1, Map.of("message.timestamp.after.max.ms", Long.toString(Long.MAX_VALUE)));
+        for (int click = 0; click < 3; click++) {
+            producer.send(new ProducerRecord<>("clicks", 0, Sample.FAR_FUTURE_MS, "click", "c" + click))
+                    .get();
+        }
+        session.create("payments", 1, Map.of("cleanup.policy", "compact"));
+        KafkaProducer<String, String> transactional = session.producer(Map.of("transactional.id", "payer"));
+        transactional.initTransactions();
+        for (String value : List.of("first", "aborted", "last")) {
+            transactional.beginTransaction();
+            transactional.send(new ProducerRecord<>("payments", value, value)).get();
+            if (value.equals("aborted")) {
+                transactional.abortTransaction();
+            } else {
+                transactional.commitTransaction();
+            }
+        }
+    }
+
+    private void mirror(FatJarNode source) throws Exception {
+        try (ClientSession east = new ClientSession(source)) {
+            east.create("events", 1, Map.of());
+            KafkaProducer<String, String> events = east.producer(Map.of());
+            for (int event = 0; event < 3; event++) {
+                events.send(new ProducerRecord<>("events", "event", "e" + event))
+                        .get();
+            }
+            east.admin()
+                    .alterConsumerGroupOffsets(
+                            "auditor", Map.of(new TopicPartition("events", 0), new OffsetAndMetadata(2)))
+                    .all()
+                    .get();
+        }
+        JsonObject link = new JsonObject()
+                .put("name", Sample.LINK)
+                .put("source", Map.of("bootstrap.servers", source.bootstrap()))
+                .put("topics", List.of("events"));
+        assertThat(http.post("/admin/mirrors", link.encode()).status()).isEqualTo(200);
+        Await.until("the committed offset is mirrored", () -> committed("auditor", "events") == 2);
+    }
+
+    private void streamsGroup(Path home) throws Exception {
+        session.create("words", 1, Map.of());
+        for (String word : List.of("mill", "race", "mill")) {
+            send("words", word, word);
+        }
+        StreamsBuilder topology = new StreamsBuilder();
+        topology.stream("words", Consumed.with(Serdes.String(), Serdes.String()))
+                .groupByKey()
+                .count(Materialized.as(Stores.inMemoryKeyValueStore("counts")));
+        Properties config = new Properties();
+        config.putAll(Map.of(
+                "bootstrap.servers", session.bootstrap(),
+                "application.id", "counter",
+                "group.protocol", "streams",
+                "commit.interval.ms", "100",
+                "state.dir", home.resolve("streams").toString()));
+        try (KafkaStreams streams = new KafkaStreams(topology.build(), config)) {
+            streams.start();
+            Await.until("the words are counted", () -> committed("counter", "words") == 3);
+        }
+    }
+
+    private long committed(String group, String topic) throws Exception {
+        OffsetAndMetadata offset = session.admin()
+                .listConsumerGroupOffsets(group)
+                .partitionsToOffsetAndMetadata()
+                .get()
+                .get(new TopicPartition(topic, 0));
+        return offset == null ? -1 : offset.offset();
+    }
+
+    private void send(String topic, String key, String value) throws Exception {
+        producer.send(new ProducerRecord<>(topic, key, value)).get();
+    }
+
+    /** Loading a table commits the records that it lacks. */
+    private void commitTable(String topic) {
+        Await.until(
+                "the table has all records",
+                () -> http.get("/iceberg/v1/namespaces/topics/tables/" + topic).status() == 200);
+        Await.passing(Duration.ofSeconds(3)); // The commit can outlast the load, and a backup can run in between.
+    }
+}
