@@ -23,11 +23,8 @@ public final class CsvLine implements MatchWriter {
     /** Spreadsheets take a file without it for one of their old character sets. */
     private static final String BYTE_ORDER_MARK = "\uFEFF";
 
-    /**
-     * Where something begins that could be one. A spreadsheet that separates by semicolons does not see our quotation marks, and begins a
-     * cell behind each of them, and behind each line break.
-     */
-    private static final Pattern FORMULA = Pattern.compile("(^|[;|\\t\\r\\n])(?=[ \"]*[=＝]|\"*[+@＋－＠-])");
+    /** The start of a cell that a spreadsheet would evaluate. */
+    private static final Pattern FORMULA = Pattern.compile(" *[=＝]|[+@＋－＠\\t\\r-]");
 
     private static final Pattern NUMBER = Pattern.compile("[+-]?[0-9]+(\\.[0-9]+)?([eE][+-]?[0-9]+)?");
 
@@ -80,11 +77,12 @@ public final class CsvLine implements MatchWriter {
         }
     }
 
-    /** A text as one cell, whatever separator the spreadsheet takes. */
+    /** A text as one cell. Only its start is guarded, so a CSV parser gets the rest unchanged; common separators in it are quoted. */
     public static String cell(String text) {
-        String safe =
-                NUMBER.matcher(text).matches() ? text : FORMULA.matcher(text).replaceAll("$1'");
-        boolean quoted = safe.chars().anyMatch(each -> ",;\t\"\n\r".indexOf(each) >= 0);
+        boolean formula =
+                FORMULA.matcher(text).lookingAt() && !NUMBER.matcher(text).matches();
+        String safe = formula ? "'" + text : text;
+        boolean quoted = safe.chars().anyMatch(each -> ",;|\t\"\n\r".indexOf(each) >= 0);
         return quoted ? '"' + safe.replace("\"", "\"\"") + '"' : safe;
     }
 }
