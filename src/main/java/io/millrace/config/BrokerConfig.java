@@ -291,7 +291,12 @@ public final class BrokerConfig {
     }
 
     boolean hasRemoteStore() {
-        return values.flag("remote.log.storage.system.enable");
+        return RemoteStoreConfig.isOn(values);
+    }
+
+    /** A line for the log if tiered storage is enabled without a bucket. */
+    public Optional<String> remoteStoreWarning() {
+        return RemoteStoreConfig.warning(values);
     }
 
     /** Where old segments of topics go; empty where there is no tiered storage. */

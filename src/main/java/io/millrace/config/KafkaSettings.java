@@ -51,16 +51,17 @@ record KafkaSettings(Map<String, String> values) {
             complaints.add("Invalid value 'controller' for process.roles: there are no nodes that are controllers only."
                     + " Start with the configuration of a broker.");
         }
-        if (value("rsm.config.encryption.enabled").trim().equalsIgnoreCase("true")) {
-            complaints.add(
-                    "Invalid value 'true' for rsm.config.encryption.enabled: a node does not encrypt what it copies to an"
-                            + " object store. Have the bucket encrypt its objects, and remove the key if that is enough.");
-        }
         return complaints;
     }
 
-    /** Why a node with these listeners cannot do what it was asked for; empty when it can. */
+    /** Why a node with this configuration cannot do what it was asked for; empty when it can. */
     Optional<String> complaint(BrokerConfig config) {
+        if (config.hasRemoteStore()
+                && value("rsm.config.encryption.enabled").trim().equalsIgnoreCase("true")) {
+            return Optional.of(
+                    "Invalid value 'true' for rsm.config.encryption.enabled: a node does not encrypt what it copies to an"
+                            + " object store. Have the bucket encrypt its objects, and remove the key if that is enough.");
+        }
         boolean guarded = config.listeners().stream()
                 .anyMatch(listener -> config.protocol(listener) != SecurityProtocol.PLAINTEXT);
         return DOORKEEPERS.stream()

@@ -44,11 +44,11 @@ public record RemoteStoreConfig(
         long fetchBytesPerSecond,
         double pricePerGbMonth,
         long cacheBytes) {
+    private static final String ENABLE = "remote.log.storage.system.enable";
     private static final Pattern NOT_A_FOLDER = Pattern.compile("(^|/)\\.{0,2}/|[\\\\\\p{Cntrl}]");
 
     static Optional<RemoteStoreConfig> of(ConfigValues values) {
-        if (!values.flag("remote.log.storage.system.enable")
-                || complaint(values).isPresent()) {
+        if (!isOn(values) || complaint(values).isPresent()) {
             return Optional.empty();
         }
         String region = values.text("remote.store.region").orElse("us-east-1").trim();
@@ -77,6 +77,17 @@ public record RemoteStoreConfig(
                 values.number("remote.cache.bytes")));
     }
 
+    /** Tiered storage needs the flag and a bucket. A Kafka configuration can have the flag alone, for a plugin with other storage. */
+    static boolean isOn(ConfigValues values) {
+        return values.flag(ENABLE) && given(values, "remote.store.bucket").isPresent();
+    }
+
+    static Optional<String> warning(ConfigValues values) {
+        return values.flag(ENABLE) && !isOn(values)
+                ? Optional.of("Tiered storage is off: " + ENABLE + "=true has no effect without remote.store.bucket.")
+                : Optional.empty();
+    }
+
     private static String prefix(String given) {
         return given.isEmpty() || given.endsWith("/") ? given : given + "/";
     }
@@ -87,12 +98,8 @@ public record RemoteStoreConfig(
 
     /** What is missing or wrong, as a sentence; empty when nothing is, or when there is no tiered storage. */
     static Optional<String> complaint(ConfigValues values) {
-        if (!values.flag("remote.log.storage.system.enable")) {
+        if (!isOn(values)) {
             return Optional.empty();
-        }
-        if (given(values, "remote.store.bucket").isEmpty()) {
-            return Optional.of(
-                    "remote.log.storage.system.enable needs remote.store.bucket: the bucket for old segments.");
         }
         if (given(values, "remote.store.access.key").isPresent()
                 && values.secret("remote.store.secret.key").isEmpty()) {

@@ -24,6 +24,7 @@ final class Tiers {
             throws IOException {
         ControllerVerticle cluster = metadata.controller();
         if (node.config().remoteStore().isEmpty()) {
+            node.config().remoteStoreWarning().ifPresent(log::warn);
             MissingStore.complaint(cluster.image(), node.nodeId()).ifPresent(log::warn);
             return Optional.empty();
         }

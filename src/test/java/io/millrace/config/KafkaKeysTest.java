@@ -179,7 +179,6 @@ class KafkaKeysTest {
             value = {
                 "authorizer.class.name=com.example.OwnAuthorizer | access control",
                 "process.roles=controller | controllers only",
-                "rsm.config.encryption.enabled=true | does not encrypt",
                 "num.io.threads=many | num.io.threads",
                 "broker.id=-1 | as broker.id",
             })
@@ -190,6 +189,32 @@ class KafkaKeysTest {
                 .isInstanceOf(ConfigException.class)
                 .hasMessageContaining("Invalid value")
                 .hasMessageContaining(said);
+    }
+
+    @Test
+    void rejectsPluginEncryptionOnlyWhileTieredStorageIsOn() throws Exception {
+        String encryption = "rsm.config.encryption.enabled=true\n";
+        String enable = "remote.log.storage.system.enable=true\n";
+        String bucket = "rsm.config.storage.s3.bucket.name=records\n";
+
+        for (String off : List.of("", enable, bucket)) {
+            assertThat(file(encryption + off).load().withoutEffect().orElseThrow())
+                    .contains("rsm.config.encryption.enabled");
+        }
+        assertThatThrownBy(file(encryption + enable + bucket)::load)
+                .isInstanceOf(ConfigException.class)
+                .hasMessageContaining("does not encrypt");
+    }
+
+    @Test
+    void warnsAboutTieredStorageWithoutABucket() throws Exception {
+        BrokerConfig config = file("remote.log.storage.system.enable=true\n").load();
+
+        assertThat(config.remoteStore()).isEmpty();
+        assertThat(config.remoteStoreWarning().orElseThrow()).contains("remote.store.bucket");
+        assertThat(TopicConfig.complaint(config, Map.of("remote.storage.enable", "true"))
+                        .orElseThrow())
+                .contains("remote.store.bucket");
     }
 
     private ConfigSources file(String text) throws IOException, ConfigException {
