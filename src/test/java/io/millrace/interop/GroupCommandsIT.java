@@ -100,14 +100,19 @@ class GroupCommandsIT {
     }
 
     @Test
-    void asksWhatBecomesOfTheStatesOfAnApplication(ClientSession session) throws Exception {
+    void deletesStateOnlyOnRequestAndOnlyOfThatApplication(ClientSession session) throws Exception {
         TestBroker broker = session.broker();
         String orders = session.topic(1, Map.of());
         session.fill(orders, 5);
         try (Admin admin = Clients.admin(broker.bootstrap())) {
             NewTopic between = new NewTopic(group + "-by-item-repartition", 1, (short) 1);
             NewTopic counts = new NewTopic(group + "-counts-changelog", 1, (short) 1);
-            admin.createTopics(List.of(between, counts)).all().get();
+            NewTopic foreign = new NewTopic(group + "-eu-counts-changelog", 1, (short) 1);
+            admin.createTopics(List.of(between, counts, foreign)).all().get();
+            admin.alterConsumerGroupOffsets(
+                            group + "-eu", Map.of(new TopicPartition(orders, 0), new OffsetAndMetadata(5)))
+                    .all()
+                    .get();
             admin.alterConsumerGroupOffsets(
                             group,
                             Map.of(
@@ -116,17 +121,22 @@ class GroupCommandsIT {
                     .all()
                     .get();
 
-            String plan = succeed(broker, "group", "reset-offsets", group, "--to", "earliest");
-            ChildProcess refused = run(broker, "group", "reset-offsets", group, "--to", "earliest", "--execute");
+            String plain = succeed(broker, "group", "reset-offsets", group, "--to", "earliest", "--execute");
 
-            assertThat(plan).containsPattern(orders + " +0 +5 +0").doesNotContainPattern(between.name() + " +0");
-            assertThat(plan).contains(counts.name(), "--state delete");
-            assertThat(refused.awaitExit(ClientSession.PATIENCE)).isEqualTo(2);
-            refused.close();
+            assertThat(plain).containsPattern(orders + " +0 +5 +0").containsPattern(between.name() + " +0");
+            assertThat(plain).contains("Moved 2 offsets", "--state delete");
+            assertThat(admin.listTopics().names().get()).contains(between.name(), counts.name());
             String done = succeed(
                     broker, "group", "reset-offsets", group, "--to", "earliest", "--state", "delete", "--execute");
-            assertThat(done).contains("Moved 1 offset", "Deleted 2 internal topics", "cleanUp()");
-            assertThat(admin.listTopics().names().get()).contains(orders).doesNotContain(between.name(), counts.name());
+            assertThat(done)
+                    .contains(
+                            "Moved 1 offset",
+                            "Deleted 2 internal topics",
+                            "cleanUp()",
+                            "another application: " + foreign.name());
+            assertThat(admin.listTopics().names().get())
+                    .contains(orders, foreign.name())
+                    .doesNotContain(between.name(), counts.name());
         }
     }
 

@@ -95,10 +95,13 @@ final class GroupResetOffsetsCommand implements Callable<Integer> {
         try (Groups groups = Groups.connect(client)) {
             requireNoMembers(groups);
             SortedMap<TopicPartition, OffsetAndMetadata> committed = groups.committed(groupId);
-            StreamsState kept = StreamsState.of(groupId, groups.admin());
+            Optional<StreamsState> streams =
+                    state.isPresent() ? Optional.of(StreamsState.of(groupId, groups.admin())) : Optional.empty();
+            List<String> internal = streams.map(StreamsState::topics).orElse(List.of());
+            Optional<StreamsState> toDelete = streams.filter(any -> state.equals(Optional.of(State.DELETE)));
             List<TopicPartition> partitions = topics.isEmpty()
                     ? committed.keySet().stream()
-                            .filter(partition -> !kept.has(partition.topic()))
+                            .filter(partition -> !internal.contains(partition.topic()))
                             .toList()
                     : chosenPartitions(groups);
             if (partitions.isEmpty()) {
@@ -108,26 +111,29 @@ final class GroupResetOffsetsCommand implements Callable<Integer> {
             }
             SortedMap<TopicPartition, Long> plan = plan(groups, partitions, committed, target);
             show(plan, committed);
-            boolean asksForState = state.isEmpty() && !kept.isEmpty() && goesBack(plan, committed);
-            if (asksForState) {
-                console.say(kept.question());
-            } else if (state.equals(Optional.of(State.DELETE))) {
-                kept.plan().forEach(console::say);
+            if (state.isEmpty() && goesBack(plan, committed)) {
+                noteState(groups);
             }
+            toDelete.ifPresent(deleted -> deleted.plan().forEach(console::say));
             if (!execute) {
                 console.say("Nothing was changed; --execute carries this out.");
                 return ExitCode.OK;
             }
-            if (asksForState) {
-                throw CommandFailure.usage("Nothing was changed: say --state keep or --state delete.");
-            }
             groups.move(groupId, plan);
             console.say("Moved " + Wording.count(plan.size(), "offset") + " of group " + groupId + ".");
-            if (state.equals(Optional.of(State.DELETE))) {
-                kept.delete().forEach(console::say);
+            if (toDelete.isPresent()) {
+                toDelete.get().delete().forEach(console::say);
             }
         }
         return ExitCode.OK;
+    }
+
+    private void noteState(Groups groups) throws InterruptedException, ExecutionException {
+        if (!StreamsState.namedLike(groupId, groups.admin()).isEmpty()) {
+            console.note(
+                    "If " + groupId + " is a Kafka Streams application, it keeps its state and adds the records that"
+                            + " it reads again. --state delete also deletes its internal topics.");
+        }
     }
 
     private OffsetTarget target() {

@@ -42,6 +42,20 @@ final class StreamsGroups {
         }
     }
 
+    /** The changelog and repartition topics of a streams group; empty if there is no such group or it has no topology. */
+    Optional<Set<String>> internalTopics(String groupId) throws InterruptedException, ExecutionException {
+        return describe(groupId)
+                .filter(group -> !group.subtopologies().isEmpty())
+                .map(group -> {
+                    Set<String> topics = new HashSet<>();
+                    for (StreamsGroupSubtopologyDescription part : group.subtopologies()) {
+                        topics.addAll(part.stateChangelogTopics().keySet());
+                        topics.addAll(part.repartitionSourceTopics().keySet());
+                    }
+                    return topics;
+                });
+    }
+
     /** The same as one of consumers: its members read the partitions of their active tasks. */
     Optional<ConsumerGroupDescription> find(String groupId) throws InterruptedException, ExecutionException {
         Optional<StreamsGroupDescription> found = describe(groupId);

@@ -2,39 +2,74 @@ package io.millrace.cli.group;
 
 import io.millrace.cli.terminal.Wording;
 import io.millrace.common.text.ApplicationTopics;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.GroupListing;
 
-/** What an application of Kafka Streams keeps in topics of its own. Confined to its command. */
-record StreamsState(String application, List<String> topics, Admin admin) {
-    /** Empty where the group is no such application, or one without states. */
+/**
+ * The internal topics of a Kafka Streams application. Confined to its command.
+ *
+ * @param foreign topics that are named like its own but may belong to another application; they are never deleted
+ */
+record StreamsState(String application, List<String> topics, List<String> foreign, Admin admin) {
+    /** The topology of a streams group names its topics. A classic group has none, so its topics are found by name. */
     static StreamsState of(String groupId, Admin admin) throws InterruptedException, ExecutionException {
+        List<String> named = namedLike(groupId, admin);
+        List<String> own = new ArrayList<>(named);
+        if (!named.isEmpty()) {
+            Optional<Set<String>> topology = new StreamsGroups(admin).internalTopics(groupId);
+            if (topology.isPresent()) {
+                own.retainAll(topology.get());
+            } else {
+                own.removeAll(ofOtherGroups(groupId, named, admin));
+            }
+        }
         return new StreamsState(
                 groupId,
-                ApplicationTopics.of(groupId, admin.listTopics().names().get()),
+                own,
+                named.stream().filter(topic -> !own.contains(topic)).toList(),
                 admin);
+    }
+
+    /** The topics whose names fit the application, whoever owns them. */
+    static List<String> namedLike(String groupId, Admin admin) throws InterruptedException, ExecutionException {
+        return ApplicationTopics.of(groupId, admin.listTopics().names().get());
+    }
+
+    /** A topic belongs to another group if that group's topology names it, or if that group's id is the longer match. */
+    private static Set<String> ofOtherGroups(String groupId, List<String> named, Admin admin)
+            throws InterruptedException, ExecutionException {
+        Set<String> claimed = new HashSet<>();
+        for (GroupListing listing : admin.listGroups().all().get()) {
+            String other = listing.groupId();
+            List<String> shared = ApplicationTopics.of(other, named);
+            if (other.length() > groupId.length()) {
+                claimed.addAll(shared);
+            } else if (!other.equals(groupId) && !shared.isEmpty()) {
+                new StreamsGroups(admin).internalTopics(other).ifPresent(claimed::addAll);
+            }
+        }
+        return claimed;
     }
 
     boolean isEmpty() {
         return topics.isEmpty();
     }
 
-    boolean has(String topic) {
-        return topics.contains(topic);
-    }
-
-    /** Why it matters what becomes of them when the application reads its input again. */
-    String question() {
-        return application + " is an application of Kafka Streams and keeps what it has worked out in "
-                + Wording.names(topics)
-                + ". With --state keep, what it reads again is added to that; with --state delete it begins anew.";
-    }
-
     List<String> plan() {
-        return topics.isEmpty()
-                ? List.of(application + " has no internal topics that could be deleted.")
-                : List.of("To be deleted for good: " + Wording.names(topics) + ".", localState());
+        List<String> plan = new ArrayList<>(
+                topics.isEmpty()
+                        ? List.of(application + " has no internal topics that could be deleted.")
+                        : List.of("To be deleted for good: " + String.join(", ", topics) + ".", localState()));
+        if (!foreign.isEmpty()) {
+            plan.add("Not deleted, because they may belong to another application: " + Wording.names(foreign) + ".");
+        }
+        return plan;
     }
 
     /** Deletes them, and says what is left to do. */

@@ -13,14 +13,19 @@ public final class ApplicationTopics {
             Pattern.compile(".+-(changelog|repartition|subscription-(registration|response)-topic)"
                     + "|(.+-)?KTABLE-FK-JOIN-SUBSCRIPTION-(REGISTRATION|RESPONSE)-\\d+-topic");
 
+    /** A name that Kafka Streams generates comes directly after the application id, so text before it belongs to a longer id. */
+    private static final Pattern OF_LONGER_ID =
+            Pattern.compile("(?!(COGROUP)?K(STREAM|TABLE)-).+-K(STREAM|TABLE)-[A-Z-]+-\\d{10}-.+");
+
     private ApplicationTopics() {}
 
-    /** Whether a topic is an application's own. */
+    /** Whether a topic is named like an application's own. {@code shop-eu-counts-changelog} is, both for {@code shop} and {@code shop-eu}. */
     public static boolean isOf(String application, String topic) {
-        return topic.startsWith(application + "-")
-                && OWN.matcher(topic)
-                        .region(application.length() + 1, topic.length())
-                        .matches();
+        if (!topic.startsWith(application + "-")) {
+            return false;
+        }
+        String rest = topic.substring(application.length() + 1);
+        return OWN.matcher(rest).matches() && !OF_LONGER_ID.matcher(rest).matches();
     }
 
     /** Those of an application, in order. */

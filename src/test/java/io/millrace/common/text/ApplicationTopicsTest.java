@@ -16,8 +16,13 @@ class ApplicationTopicsTest {
                 "shop-by-item-repartition",
                 "shop-join-subscription-registration-topic",
                 "shop-join-subscription-response-topic");
-        List<String> others =
-                List.of("orders", "shop-orders", "shop-changelog", "shopping-counts-changelog", "changelog");
+        List<String> others = List.of(
+                "orders",
+                "shop-orders",
+                "shop-changelog",
+                "shopping-counts-changelog",
+                "shop-eu-KSTREAM-AGGREGATE-STATE-STORE-0000000003-changelog",
+                "changelog");
 
         assertThat(ApplicationTopics.of(
                         "shop", Stream.concat(own.stream(), others.stream()).toList()))
