@@ -2,7 +2,7 @@ package io.millrace.cli;
 
 import io.millrace.cli.acl.AclCommand;
 import io.millrace.cli.bench.BenchCommand;
-import io.millrace.cli.client.ClientErrors;
+import io.millrace.cli.client.ClientConfigErrors;
 import io.millrace.cli.cluster.ClusterCommand;
 import io.millrace.cli.cluster.NodeCommand;
 import io.millrace.cli.cluster.PartitionCommand;
@@ -123,7 +123,7 @@ public final class CommandRunner {
         line.setCaseInsensitiveEnumValuesAllowed(true);
         line.setExecutionStrategy(this::execute);
         line.setParameterExceptionHandler((e, ignored) -> misunderstood(e));
-        line.setExecutionExceptionHandler((e, failed, parsed) -> failed(e));
+        line.setExecutionExceptionHandler((e, failed, parsed) -> failed(e, failed.getCommandSpec()));
         return line;
     }
 
@@ -195,9 +195,9 @@ public final class CommandRunner {
         return words.isEmpty() ? " The command takes options only." : " The command takes: " + words + ", and options.";
     }
 
-    private int failed(Exception e) {
+    private int failed(Exception e, CommandSpec command) {
         console.flush();
-        CommandFailure failure = e instanceof CommandFailure known ? known : ClientErrors.explain(e);
+        CommandFailure failure = ClientConfigErrors.explain(e, command);
         complain(failure.lines().get(0));
         failure.lines().stream().skip(1).forEach(console::note);
         if (root.debug()) {

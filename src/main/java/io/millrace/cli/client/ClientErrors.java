@@ -34,8 +34,7 @@ public final class ClientErrors {
             return known;
         }
         if (cause instanceof ConfigException) {
-            return CommandFailure.usage("The Kafka client refuses a setting: " + sentence(cause)
-                    + (sentence(cause).contains(" #") ? " Comments in a file need a line of their own." : ""));
+            return CommandFailure.usage("The Kafka client refuses a setting: " + sentence(cause), thrown);
         }
         if (isMisuse(cause)) {
             return CommandFailure.usage("The broker refused: " + sentence(cause), thrown);

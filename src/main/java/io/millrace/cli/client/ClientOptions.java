@@ -149,7 +149,15 @@ public final class ClientOptions {
         try {
             return ClientUtils.parseAndValidateAddresses(List.of(servers.split(",")), "use_all_dns_ips");
         } catch (ConfigException e) {
-            if (String.valueOf(e.getMessage()).startsWith("No resolvable")) {
+            boolean unknownHost = String.valueOf(e.getMessage()).startsWith("No resolvable");
+            if (bootstrap.isEmpty()) {
+                throw new InvalidSetting(
+                        SERVERS,
+                        unknownHost
+                                ? "No host is known by the name in " + servers + "."
+                                : "'" + servers + "' is not a list of host:port.");
+            }
+            if (unknownHost) {
                 throw CommandFailure.failed("No host is known by the name in --bootstrap-server " + servers + ".", e);
             }
             throw CommandFailure.usage("--bootstrap-server " + servers + " is not an address that can be used ("

@@ -46,10 +46,7 @@ final class ClientSettings {
         if (written.isEmpty()) {
             return written;
         }
-        Map<String, ConfigDef.Type> types = Stream.of(
-                        ConsumerConfig.configDef(), ProducerConfig.configDef(), AdminClientConfig.configDef())
-                .flatMap(keys -> keys.configKeys().values().stream())
-                .collect(toMap(key -> key.name, key -> key.type, (one, same) -> one));
+        Map<String, ConfigDef.Type> types = types();
         Map<String, String> names =
                 types.keySet().stream().collect(toMap(name -> name.toLowerCase(Locale.ROOT), Function.identity()));
         Map<String, String> meant = new LinkedHashMap<>();
@@ -59,6 +56,13 @@ final class ClientSettings {
             meant.put(known, type == null || type == ConfigDef.Type.PASSWORD ? value : unquoted(Blanks.strip(value)));
         });
         return meant;
+    }
+
+    /** The keys of all kinds of Kafka clients. */
+    static Map<String, ConfigDef.Type> types() {
+        return Stream.of(ConsumerConfig.configDef(), ProducerConfig.configDef(), AdminClientConfig.configDef())
+                .flatMap(keys -> keys.configKeys().values().stream())
+                .collect(toMap(key -> key.name, key -> key.type, (one, same) -> one));
     }
 
     private static String unquoted(String value) {

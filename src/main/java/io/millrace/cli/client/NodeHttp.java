@@ -145,8 +145,13 @@ public final class NodeHttp {
                 context.init(null, KeyStores.trustManagers(authorities).getTrustManagers(), null);
                 client.sslContext(context);
             } catch (UnusableKeysException | GeneralSecurityException unusable) {
+                String key = settings.containsKey(SslConfigs.SSL_TRUSTSTORE_LOCATION_CONFIG)
+                        ? SslConfigs.SSL_TRUSTSTORE_LOCATION_CONFIG
+                        : SslConfigs.SSL_TRUSTSTORE_CERTIFICATES_CONFIG;
+                String problem = String.valueOf(unusable.getMessage());
                 throw CommandFailure.usage(
-                        "It is not clear whom to trust over TLS: " + unusable.getMessage(), unusable);
+                        "It is not clear whom to trust over TLS: " + problem,
+                        problem.contains("SSL_CERT_FILE") ? unusable : new InvalidSetting(key, problem));
             }
         }
         return client.build();

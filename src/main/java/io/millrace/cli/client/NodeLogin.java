@@ -10,10 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.config.SaslConfigs;
-import org.apache.kafka.common.config.types.Password;
-import org.apache.kafka.common.security.JaasContext;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,7 +67,9 @@ record NodeLogin(Secret login, String origin) {
     private static Optional<NodeLogin> given(@Nullable String login, String origin) {
         Optional<String> found = Optional.ofNullable(login).filter(not(String::isBlank));
         found.filter(text -> text.indexOf(':') < 1).ifPresent(wrong -> {
-            throw CommandFailure.usage("In " + origin + " is no login. Write it as NAME:PASSWORD.");
+            throw CommandFailure.usage(
+                    "In " + origin + " is no login. Write it as NAME:PASSWORD.",
+                    new InvalidSetting(origin, "Write it as NAME:PASSWORD."));
         });
         return found.map(text -> new NodeLogin(Secret.of(text), origin));
     }
@@ -82,15 +81,11 @@ record NodeLogin(Secret login, String origin) {
             return Optional.empty();
         }
         try {
-            Map<String, ?> options = JaasContext.loadClientContext(
-                            Map.of(SaslConfigs.SASL_JAAS_CONFIG, new Password(module)))
-                    .configurationEntries()
-                    .get(0)
-                    .getOptions();
+            Map<String, ?> options = SecuritySettings.loginModule(module).getOptions();
             return options.get("username") instanceof String name && options.get("password") instanceof String password
                     ? Optional.of(new NodeLogin(Secret.of(name + ":" + password), SaslConfigs.SASL_JAAS_CONFIG))
                     : Optional.empty();
-        } catch (KafkaException | IllegalArgumentException unreadable) {
+        } catch (InvalidSetting unreadable) {
             throw CommandFailure.usage(
                     SaslConfigs.SASL_JAAS_CONFIG + " cannot be read: " + unreadable.getMessage(), unreadable);
         }

@@ -1,0 +1,219 @@
+package io.millrace.cli.client;
+
+import io.millrace.cli.terminal.CommandFailure;
+import io.millrace.common.Quoted;
+import io.millrace.common.text.NearNames;
+import io.millrace.common.text.PropertiesFile;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import javax.security.auth.login.LoginException;
+import org.apache.kafka.clients.consumer.ConsumerConfig;
+import org.apache.kafka.clients.producer.ProducerConfig;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.config.ConfigException;
+import org.apache.kafka.common.config.SaslConfigs;
+import org.apache.kafka.common.errors.AuthenticationException;
+import org.apache.kafka.common.errors.InvalidConfigurationException;
+import org.apache.kafka.common.errors.InvalidGroupIdException;
+import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.errors.UnsupportedSaslMechanismException;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+
+/**
+ * Traces the failure of a command back to a client setting, and names its file and key. It runs only after a failure, so a setting that a
+ * command does not use never stops it. Stateless.
+ */
+public final class ClientConfigErrors {
+    private static final String COMMAND_CONFIG = "--command-config";
+    private static final List<String> FILE_OPTIONS = List.of(COMMAND_CONFIG, "--source-config", "--to-config");
+    private static final Pattern CONSTRUCTION = Pattern.compile("Failed to (create new Kafka|construct [kK]afka).*");
+    private static final int MAX_TYPOS = 2;
+
+    /** The settings of one client: those of a file, and over them those of {@code -X}. */
+    private record Source(String file, Map<String, String> settings, Set<String> overridden) {
+        String origin(String key) {
+            return overridden.contains(key) ? "-X" : file;
+        }
+    }
+
+    private ClientConfigErrors() {}
+
+    /** The failure to show for what a command has thrown. */
+    public static CommandFailure explain(Throwable thrown, CommandSpec command) {
+        CommandFailure general = ClientErrors.explain(thrown);
+        List<Throwable> causes = causes(thrown);
+        if (causes.stream().noneMatch(ClientConfigErrors::mayComeFromSettings)) {
+            return general;
+        }
+        List<Source> sources = sources(command);
+        String typos = sources.stream().map(ClientConfigErrors::typos).collect(Collectors.joining());
+        for (Source source : sources) {
+            Optional<InvalidSetting> found = blame(source.settings(), causes);
+            if (found.isPresent()) {
+                String key = found.get().key();
+                return CommandFailure.usage(
+                        "Invalid " + key + " in " + source.origin(key) + ": "
+                                + found.get().getMessage() + typos,
+                        thrown);
+            }
+        }
+        String files = sources.stream().map(Source::file).collect(Collectors.joining(" and "));
+        if (!sources.isEmpty() && causes.stream().anyMatch(ClientConfigErrors::isConstruction)) {
+            return CommandFailure.usage(
+                    "The Kafka client cannot start with the settings in " + files + ": " + rootMessage(causes) + typos,
+                    thrown);
+        }
+        boolean ofConnection = has(causes, AuthenticationException.class) || has(causes, TimeoutException.class);
+        return ofConnection && !sources.isEmpty()
+                ? CommandFailure.failed(
+                        general.sentence() + " The client settings came from " + files + "." + typos, thrown)
+                : general;
+    }
+
+    private static boolean mayComeFromSettings(Throwable cause) {
+        return cause instanceof InvalidSetting
+                || cause instanceof ConfigException
+                || cause instanceof AuthenticationException
+                || cause instanceof TimeoutException
+                || cause instanceof InvalidGroupIdException
+                || cause instanceof IllegalArgumentException
+                || cause instanceof IllegalStateException
+                || isRejectedByClient(cause)
+                || isConstruction(cause);
+    }
+
+    private static boolean isConstruction(Throwable cause) {
+        return cause instanceof KafkaException
+                && CONSTRUCTION.matcher(String.valueOf(cause.getMessage())).matches();
+    }
+
+    /** Brokers reject topic configs with the same exception, and some of those have the names of client settings. */
+    private static boolean isRejectedByClient(Throwable cause) {
+        return cause.getClass() == InvalidConfigurationException.class
+                && String.valueOf(cause.getMessage()).contains(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG);
+    }
+
+    private static Optional<InvalidSetting> blame(Map<String, String> settings, List<Throwable> causes) {
+        String message = rootMessage(causes);
+        Optional<InvalidSetting> known = causes.stream()
+                .filter(InvalidSetting.class::isInstance)
+                .map(InvalidSetting.class::cast)
+                .filter(invalid -> settings.containsKey(invalid.key()))
+                .findFirst();
+        boolean ofValue =
+                has(causes, ConfigException.class) || causes.stream().anyMatch(ClientConfigErrors::isRejectedByClient);
+        return known.or(() -> ofValue ? named(settings, message) : Optional.empty())
+                .or(() -> SecuritySettings.check(settings))
+                .or(() -> keyOf(causes).filter(settings::containsKey).map(key -> new InvalidSetting(key, message)))
+                .or(() -> causes.stream().anyMatch(ClientConfigErrors::isConstruction)
+                        ? named(settings, message).or(() -> quoted(settings, message))
+                        : Optional.empty());
+    }
+
+    /** The setting that an exception is about although its message does not name it. */
+    private static Optional<String> keyOf(List<Throwable> causes) {
+        if (has(causes, UnsupportedSaslMechanismException.class)) {
+            return Optional.of(SaslConfigs.SASL_MECHANISM);
+        }
+        if (has(causes, LoginException.class) || rootMessage(causes).contains("JAAS")) {
+            return Optional.of(SaslConfigs.SASL_JAAS_CONFIG);
+        }
+        if (has(causes, InvalidGroupIdException.class)) {
+            return Optional.of(ConsumerConfig.GROUP_ID_CONFIG);
+        }
+        return has(causes, IllegalStateException.class) && rootMessage(causes).contains("ransaction")
+                ? Optional.of(ProducerConfig.TRANSACTIONAL_ID_CONFIG)
+                : Optional.empty();
+    }
+
+    /** The setting whose key stands first in a message. */
+    private static Optional<InvalidSetting> named(Map<String, String> settings, String message) {
+        String hint = message.contains(" #") ? " Comments in a file need a line of their own." : "";
+        return settings.keySet().stream()
+                .filter(key -> Pattern.compile("(?<![\\w.])" + Pattern.quote(key) + "(?!\\.?\\w)")
+                        .matcher(message)
+                        .find())
+                .min(Comparator.comparingInt(message::indexOf))
+                .map(key -> new InvalidSetting(key, message + hint));
+    }
+
+    /** The setting with the longest value that stands in a message, such as the name of a class. */
+    private static Optional<InvalidSetting> quoted(Map<String, String> settings, String message) {
+        return settings.entrySet().stream()
+                .filter(setting -> setting.getValue().length() > 3 && message.contains(setting.getValue()))
+                .max(Comparator.comparingInt(setting -> setting.getValue().length()))
+                .map(setting -> new InvalidSetting(setting.getKey(), message));
+    }
+
+    /** The client ignores unknown keys, so a misspelled one shows only as a missing one. */
+    private static String typos(Source source) {
+        Set<String> known = ClientSettings.types().keySet();
+        StringBuilder hints = new StringBuilder();
+        source.settings().keySet().stream()
+                .filter(key -> !known.contains(key))
+                .sorted()
+                .forEach(key -> NearNames.nearest(key, known, MAX_TYPOS)
+                        .ifPresent(near -> hints.append(" The key %s in %s is unknown: did you mean %s?"
+                                .formatted(key, source.origin(key), near))));
+        return hints.toString();
+    }
+
+    private static List<Source> sources(CommandSpec command) {
+        Map<String, String> overrides = ClientSettings.meant(value(command, "-X", Map.of()));
+        List<Source> sources = new ArrayList<>();
+        for (String option : FILE_OPTIONS) {
+            Optional<Path> file = value(command, option, Optional.empty());
+            Map<String, String> over = option.equals(COMMAND_CONFIG) ? overrides : Map.of();
+            Map<String, String> settings =
+                    new HashMap<>(file.map(ClientConfigErrors::read).orElse(Map.of()));
+            settings.putAll(over);
+            if (!settings.isEmpty()) {
+                sources.add(new Source(file.map(Path::toString).orElse("-X"), settings, over.keySet()));
+            }
+        }
+        return sources;
+    }
+
+    private static <T> T value(CommandSpec command, String name, T absent) {
+        OptionSpec option = command.findOption(name);
+        return option == null ? absent : option.getValue();
+    }
+
+    /** An unreadable file has its own error, so it has no part in this one. */
+    private static Map<String, String> read(Path file) {
+        try {
+            return ClientSettings.meant(PropertiesFile.read(file));
+        } catch (IOException unreadable) {
+            return Map.of();
+        }
+    }
+
+    /** An exception and its causes, the root last. */
+    static List<Throwable> causes(Throwable thrown) {
+        List<Throwable> causes = new ArrayList<>();
+        for (Throwable cause = thrown; cause != null && !causes.contains(cause); cause = cause.getCause()) {
+            causes.add(cause);
+        }
+        return causes;
+    }
+
+    private static boolean has(List<Throwable> causes, Class<? extends Throwable> type) {
+        return causes.stream().anyMatch(type::isInstance);
+    }
+
+    private static String rootMessage(List<Throwable> causes) {
+        Throwable root = causes.get(causes.size() - 1);
+        String message = Quoted.ended(root.getMessage());
+        return root instanceof ClassNotFoundException ? "There is no class " + message : message;
+    }
+}

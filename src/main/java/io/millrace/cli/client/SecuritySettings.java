@@ -1,0 +1,174 @@
+package io.millrace.cli.client;
+
+import static org.apache.kafka.common.config.SaslConfigs.SASL_JAAS_CONFIG;
+import static org.apache.kafka.common.config.SaslConfigs.SASL_MECHANISM;
+
+import io.millrace.common.Quoted;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.security.KeyStoreException;
+import java.security.UnrecoverableKeyException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import javax.security.auth.login.AppConfigurationEntry;
+import org.apache.kafka.clients.CommonClientConfigs;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.config.ConfigDef;
+import org.apache.kafka.common.config.SaslConfigs;
+import org.apache.kafka.common.config.SslConfigs;
+import org.apache.kafka.common.config.types.Password;
+import org.apache.kafka.common.security.JaasContext;
+import org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule;
+import org.apache.kafka.common.security.plain.PlainLoginModule;
+import org.apache.kafka.common.security.scram.ScramLoginModule;
+import org.apache.kafka.common.security.ssl.DefaultSslEngineFactory;
+
+/** Finds the TLS or SASL setting that a Kafka client fails on; the client's own errors name no key. Opens no connection. Stateless. */
+final class SecuritySettings {
+    private static final String JAAS_FORM = "Write it on one line, with the quotes and the semicolon: "
+            + ScramLoginModule.class.getName() + " required username=\"NAME\" password=\"PASSWORD\";";
+    private static final String TRUSTSTORE = "ssl.truststore.";
+    private static final String KEYSTORE = "ssl.keystore.";
+
+    /** The mechanisms that work with each login module; the usual one first. */
+    private static final Map<String, List<String>> MECHANISMS = Map.of(
+            PlainLoginModule.class.getName(), List.of("PLAIN"),
+            ScramLoginModule.class.getName(), List.of("SCRAM-SHA-512", "SCRAM-SHA-256", "PLAIN"),
+            OAuthBearerLoginModule.class.getName(), List.of("OAUTHBEARER"));
+
+    private SecuritySettings() {}
+
+    /** The first error among the settings that {@code security.protocol} puts to use. */
+    static Optional<InvalidSetting> check(Map<String, String> settings) {
+        String protocol = settings.getOrDefault(CommonClientConfigs.SECURITY_PROTOCOL_CONFIG, "")
+                .toUpperCase(Locale.ROOT);
+        return (protocol.startsWith("SASL_") ? sasl(settings) : Optional.<InvalidSetting>empty())
+                .or(() -> protocol.endsWith("SSL") ? tls(settings) : Optional.empty());
+    }
+
+    /** The login module of {@code sasl.jaas.config}. The parser's messages are not shown, because they quote parts of passwords. */
+    static AppConfigurationEntry loginModule(String jaas) {
+        try {
+            return JaasContext.loadClientContext(Map.of(SASL_JAAS_CONFIG, new Password(jaas)))
+                    .configurationEntries()
+                    .get(0);
+        } catch (KafkaException | IllegalArgumentException unreadable) {
+            throw new InvalidSetting(SASL_JAAS_CONFIG, "The value is not one valid login module. " + JAAS_FORM);
+        }
+    }
+
+    private static Optional<InvalidSetting> sasl(Map<String, String> settings) {
+        String jaas = settings.get(SASL_JAAS_CONFIG);
+        if (jaas == null) {
+            return System.getProperty("java.security.auth.login.config") == null
+                    ? invalid(SASL_JAAS_CONFIG, "It is missing, and security.protocol requires it. " + JAAS_FORM)
+                    : Optional.empty();
+        }
+        try {
+            return login(loginModule(jaas), settings);
+        } catch (InvalidSetting unreadable) {
+            return Optional.of(unreadable);
+        }
+    }
+
+    private static Optional<InvalidSetting> login(AppConfigurationEntry entry, Map<String, String> settings) {
+        String module = entry.getLoginModuleName();
+        List<String> mechanisms = MECHANISMS.get(module);
+        if (mechanisms == null) {
+            return exists(module)
+                    ? Optional.empty()
+                    : invalid(SASL_JAAS_CONFIG, "There is no login module " + module + ". " + JAAS_FORM);
+        }
+        String mechanism = settings.getOrDefault(SASL_MECHANISM, SaslConfigs.DEFAULT_SASL_MECHANISM);
+        if (!mechanisms.contains(mechanism)) {
+            return invalid(
+                    SASL_MECHANISM,
+                    (settings.containsKey(SASL_MECHANISM)
+                                    ? "'" + mechanism + "'"
+                                    : "It is missing, and the default " + mechanism)
+                            + " does not work with the login module in " + SASL_JAAS_CONFIG + ". Set it to "
+                            + String.join(" or ", mechanisms) + ".");
+        }
+        return Stream.of("username", "password")
+                .filter(option ->
+                        !mechanism.equals("OAUTHBEARER") && !entry.getOptions().containsKey(option))
+                .findFirst()
+                .flatMap(option -> invalid(SASL_JAAS_CONFIG, "The option " + option + " is missing. " + JAAS_FORM));
+    }
+
+    private static boolean exists(String className) {
+        try {
+            Class.forName(className, false, SecuritySettings.class.getClassLoader());
+            return true;
+        } catch (ClassNotFoundException absent) {
+            return false;
+        }
+    }
+
+    /** Sets up TLS with each setting alone, and with the settings of each store together. */
+    private static Optional<InvalidSetting> tls(Map<String, String> settings) {
+        Map<String, Map<String, String>> parts = new TreeMap<>();
+        settings.forEach((key, value) -> {
+            if (key.startsWith("ssl.")) {
+                String part = key.startsWith(TRUSTSTORE) ? TRUSTSTORE : key;
+                boolean ofKeystore = key.startsWith(KEYSTORE) || key.equals(SslConfigs.SSL_KEY_PASSWORD_CONFIG);
+                parts.computeIfAbsent(ofKeystore ? KEYSTORE : part, first -> new TreeMap<>())
+                        .put(key, value);
+            }
+        });
+        return parts.entrySet().stream()
+                .flatMap(part -> tryTls(part.getKey(), part.getValue()).stream())
+                .findFirst();
+    }
+
+    private static Optional<InvalidSetting> tryTls(String part, Map<String, String> settings) {
+        String location = settings.get(part + "location");
+        if (location != null && !isReadableFile(location)) {
+            return invalid(part + "location", "'" + location + "' is not a readable file.");
+        }
+        try (DefaultSslEngineFactory factory = new DefaultSslEngineFactory()) {
+            factory.configure(new ConfigDef().withClientSslSupport().parse(settings));
+            factory.createClientSslEngine("localhost", 0, "https");
+            return Optional.empty();
+        } catch (RuntimeException failure) {
+            List<Throwable> causes = ClientConfigErrors.causes(failure);
+            Throwable root = causes.get(causes.size() - 1);
+            return part.endsWith(".")
+                    ? Optional.of(ofStore(part, settings, causes))
+                    : invalid(part, "TLS cannot be set up with this value: " + Quoted.ended(root.getMessage()));
+        }
+    }
+
+    private static InvalidSetting ofStore(String store, Map<String, String> settings, List<Throwable> causes) {
+        String reason = Quoted.ended(causes.get(causes.size() - 1).getMessage());
+        if (causes.stream().anyMatch(KeyStoreException.class::isInstance)) {
+            return new InvalidSetting(store + "type", "Set it to JKS, PKCS12 or PEM.");
+        }
+        if (causes.stream().anyMatch(UnrecoverableKeyException.class::isInstance)) {
+            boolean ofKey = reason.contains("key") && !reason.contains("keystore") && store.equals(KEYSTORE);
+            return new InvalidSetting(
+                    ofKey ? SslConfigs.SSL_KEY_PASSWORD_CONFIG : store + "password", "The password is wrong.");
+        }
+        return new InvalidSetting(
+                String.join(", ", settings.keySet()),
+                "The store cannot be loaded: " + reason + " Check its content, " + store
+                        + "type (JKS, PKCS12 or PEM) and " + store + "password.");
+    }
+
+    private static boolean isReadableFile(String location) {
+        try {
+            return Files.isReadable(Path.of(location)) && !Files.isDirectory(Path.of(location));
+        } catch (InvalidPathException invalid) {
+            return false;
+        }
+    }
+
+    private static Optional<InvalidSetting> invalid(String key, String problem) {
+        return Optional.of(new InvalidSetting(key, problem));
+    }
+}
