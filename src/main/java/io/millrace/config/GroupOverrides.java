@@ -108,6 +108,7 @@ public final class GroupOverrides {
                 integer("streams.num.standby.replicas"),
                 integer("streams.initial.rebalance.delay.ms"),
                 integer("streams.initial.rebalance.quiet.ms"),
+                broker.values().integer("group.streams.rejoin.delay.ms"),
                 Arrays.stream(text("streams.rack.aware.assignment.tags").split(","))
                         .map(String::trim)
                         .filter(tag -> !tag.isEmpty())

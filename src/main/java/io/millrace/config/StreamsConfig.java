@@ -8,6 +8,7 @@ import java.util.List;
  * @param standbyReplicas {@code streams.num.standby.replicas}
  * @param initialDelayMs {@code streams.initial.rebalance.delay.ms}
  * @param initialQuietMs {@code streams.initial.rebalance.quiet.ms}
+ * @param rejoinDelayMs {@code group.streams.rejoin.delay.ms}, how long the group waits for the next restarting member
  * @param rackTags {@code streams.rack.aware.assignment.tags}
  * @param taskOffsetIntervalMs {@code streams.task.offset.interval.ms}
  * @param acceptableRecoveryLag {@code streams.acceptable.recovery.lag}
@@ -19,6 +20,7 @@ public record StreamsConfig(
         int standbyReplicas,
         int initialDelayMs,
         int initialQuietMs,
+        int rejoinDelayMs,
         List<String> rackTags,
         int taskOffsetIntervalMs,
         long acceptableRecoveryLag) {

@@ -40,6 +40,12 @@ final class StreamsKeys {
                         "A new streams group waits no longer once nobody has joined for so long. As long as the delay, it waits as"
                                 + " Kafka does."),
                 number(
+                        "rejoin.delay.ms",
+                        "5000",
+                        0,
+                        "How long a streams group waits for the next restarting instance before it assigns the stateful tasks of"
+                                + " that instance to others. 0 turns the wait off."),
+                number(
                         "num.standby.replicas",
                         "0",
                         0,

@@ -53,6 +53,7 @@ public final class ImageStreamsSettings implements StreamsSettings, ImageListene
                 config.standbyReplicas(),
                 config.initialDelayMs(),
                 config.initialQuietMs(),
+                config.rejoinDelayMs(),
                 config.rackTags(),
                 config.taskOffsetIntervalMs(),
                 config.acceptableRecoveryLag());

@@ -6,7 +6,9 @@ import io.millrace.coordinator.group.command.StreamsGroupHeartbeat.Reply;
 import io.millrace.coordinator.group.command.StreamsGroupHeartbeat.StateProgress;
 import io.millrace.coordinator.group.event.ClientIdentity;
 import io.millrace.coordinator.group.event.StreamsTopology;
+import io.millrace.coordinator.group.task.TaskId;
 import io.millrace.coordinator.group.task.Tasks;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -21,6 +23,7 @@ final class StreamsClient {
     private final SortedMap<String, String> tags = new TreeMap<>();
     private StreamsTopology topology;
     private Optional<String> instanceId = Optional.empty();
+    private StateProgress progress = StateProgress.UNCHANGED;
     private int epoch;
     private Tasks tasks = Tasks.NONE;
 
@@ -38,6 +41,11 @@ final class StreamsClient {
 
     StreamsClient withTag(String key, String value) {
         tags.put(key, value);
+        return this;
+    }
+
+    StreamsClient reports(Map<TaskId, Long> offsets) {
+        progress = new StateProgress(Optional.of(offsets), Optional.empty());
         return this;
     }
 
@@ -95,7 +103,7 @@ final class StreamsClient {
                 Optional.empty(),
                 joins ? Optional.of(tags) : Optional.empty(),
                 0,
-                StateProgress.UNCHANGED,
+                progress,
                 false,
                 false));
     }

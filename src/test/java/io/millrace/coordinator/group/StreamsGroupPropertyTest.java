@@ -38,7 +38,8 @@ class StreamsGroupPropertyTest {
         return new GroupDriver(
                 GroupSettings.DEFAULTS,
                 ConsumerTimings.same(GroupDriver.SESSION_TIMEOUT_MS, 5_000),
-                groupId -> new StreamsRules(45_000, 5_000, 1_000, standbys, 3_000, 300, List.of(), 60_000, 10_000),
+                groupId ->
+                        new StreamsRules(45_000, 5_000, 1_000, standbys, 3_000, 300, 5_000, List.of(), 60_000, 10_000),
                 topics,
                 random);
     }

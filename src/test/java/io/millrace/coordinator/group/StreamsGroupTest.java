@@ -150,7 +150,7 @@ class StreamsGroupTest {
 
     @Test
     void copiesAreOnOtherInstancesAndTakeOver() {
-        rules = new StreamsRules(45_000, 5_000, 0, 1, 0, 0, List.of(), 60_000, 10_000);
+        rules = new StreamsRules(45_000, 5_000, 0, 1, 0, 0, 5_000, List.of(), 60_000, 10_000);
         StreamsClient first = alone();
         StreamsClient second = client("b");
         settle(first, second);

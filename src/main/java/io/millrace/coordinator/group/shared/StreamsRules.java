@@ -10,6 +10,7 @@ import java.util.TreeMap;
  * @param standbyReplicas {@code streams.num.standby.replicas}
  * @param initialDelayMs {@code streams.initial.rebalance.delay.ms}, the longest that a new group waits for more members
  * @param initialQuietMs {@code streams.initial.rebalance.quiet.ms}: it waits no longer once nobody has come for so long
+ * @param rejoinDelayMs {@code group.streams.rejoin.delay.ms}, how long the group waits for the next restarting member
  * @param rackTags {@code streams.rack.aware.assignment.tags}, over whose values copies are spread
  * @param taskOffsetIntervalMs {@code streams.task.offset.interval.ms}
  * @param acceptableRecoveryLag {@code streams.acceptable.recovery.lag}
@@ -21,12 +22,13 @@ public record StreamsRules(
         int standbyReplicas,
         int initialDelayMs,
         int initialQuietMs,
+        int rejoinDelayMs,
         List<String> rackTags,
         int taskOffsetIntervalMs,
         long acceptableRecoveryLag) {
     /** What a group has when nothing is configured. */
     public static final StreamsRules DEFAULTS =
-            new StreamsRules(45_000, 5_000, 1_000, 0, 3_000, 300, List.of(), 60_000, 10_000);
+            new StreamsRules(45_000, 5_000, 1_000, 0, 3_000, 300, 5_000, List.of(), 60_000, 10_000);
 
     public StreamsRules {
         rackTags = List.copyOf(rackTags);

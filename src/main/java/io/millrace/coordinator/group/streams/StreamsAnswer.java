@@ -36,6 +36,15 @@ record StreamsAnswer(StreamsGroup group, StreamsMember member, TopologyPlan plan
         return group.wantsTarget() || member.progress().phase() == MemberPhase.UNRELEASED_PARTITIONS;
     }
 
+    private String delayReason() {
+        if (group.moment().returning().areAwaited(group, plan, rules, nowMs)) {
+            return "Assignment delayed while instances restart (group.streams.rejoin.delay.ms).";
+        }
+        return group.isNew()
+                ? "Assignment delayed due to the configured initial rebalance delay."
+                : "Assignment delayed due to the configured assignment interval.";
+    }
+
     private List<Status> statuses() {
         List<Status> statuses = new ArrayList<>();
         group.topology()
@@ -45,11 +54,7 @@ record StreamsAnswer(StreamsGroup group, StreamsMember member, TopologyPlan plan
                         "The member's topology epoch " + member.spec().topologyEpoch()
                                 + " is behind the group's topology epoch " + topology.epoch() + ".")));
         if (group.wantsTarget() && member.progress().assigned().isEmpty()) {
-            statuses.add(new Status(
-                    Hindrance.ASSIGNMENT_DELAYED,
-                    group.isNew()
-                            ? "Assignment delayed due to the configured initial rebalance delay."
-                            : "Assignment delayed due to the configured assignment interval."));
+            statuses.add(new Status(Hindrance.ASSIGNMENT_DELAYED, delayReason()));
         }
         plan.problem().ifPresent(statuses::add);
         group.moment()

@@ -151,6 +151,11 @@ public final class StreamsGroup implements Group {
         return targetEpoch == NO_TARGET;
     }
 
+    /** Whether the group has had members before, which may have left state on their disks. */
+    boolean hasRun() {
+        return latest.readyTopologyEpoch() != NO_TOPOLOGY;
+    }
+
     /** Whether something has changed since the latest target. */
     boolean wantsTarget() {
         return latest.epoch() > targetEpoch;

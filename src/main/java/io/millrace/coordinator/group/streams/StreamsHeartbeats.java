@@ -103,7 +103,9 @@ public final class StreamsHeartbeats {
         StreamsRules rules = settings.of(group.groupId());
         if (known.isEmpty()) {
             group.moment().joined(group.members().isEmpty(), turn.nowMs());
+            group.moment().returning().joining(group, heartbeat.processId().orElse(""), turn.nowMs());
         }
+        group.moment().returning().resolved(heartbeat.memberId());
         List<RebalanceCause> causes = new ArrayList<>();
         boolean otherTopology = !group.topology().equals(Optional.of(topology));
         if (otherTopology) {
@@ -121,6 +123,7 @@ public final class StreamsHeartbeats {
             StreamsTargets.make(group, plan, rules, turn);
             if (plan.isReady()) {
                 group.moment().hasGrown();
+                group.moment().returning().assigned(group, plan);
             }
         }
         StreamsMember member = reconcile(group, heartbeat, turn);
@@ -129,6 +132,7 @@ public final class StreamsHeartbeats {
             group.moment().shutDown(member.memberId());
         }
         if (group.stateLabel().equals("Stable")) {
+            group.moment().returning().stable(group);
             group.history().finish(group.groupEpoch(), group.members().size(), turn.nowMs());
         }
         boolean changed = !member.progress().assigned().equals(before);
@@ -182,7 +186,8 @@ public final class StreamsHeartbeats {
 
     static boolean isDelayed(StreamsGroup group, TopologyPlan plan, StreamsRules rules, long nowMs) {
         return !group.mayHaveTarget(nowMs, rules.assignmentIntervalMs())
-                || (plan.isReady() && group.moment().isGrowing(nowMs, rules.initialDelayMs(), rules.initialQuietMs()));
+                || (plan.isReady() && group.moment().isGrowing(nowMs, rules.initialDelayMs(), rules.initialQuietMs()))
+                || (plan.isReady() && group.moment().returning().areAwaited(group, plan, rules, nowMs));
     }
 
     private StreamsMember reconcile(StreamsGroup group, StreamsGroupHeartbeat heartbeat, Turn<GroupEvent> turn) {
@@ -219,6 +224,7 @@ public final class StreamsHeartbeats {
                 sessions.watchRevocation(group, member.with(resting), turn);
                 sessions.start(group, member.memberId(), turn);
             } else {
+                group.moment().returning().leaving(group, member, true, turn.nowMs());
                 enrolment.remove(
                         group, member.memberId(), RebalanceCause.wish("member " + member.memberId() + " left"), turn);
             }

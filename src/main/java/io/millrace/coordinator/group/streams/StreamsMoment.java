@@ -28,6 +28,7 @@ final class StreamsMoment {
     private final Map<String, Map<TaskId, Long>> offsets = new HashMap<>();
     private final Map<String, Map<TaskId, Long>> ends = new HashMap<>();
     private final Deque<TaskMove> moves = new ArrayDeque<>();
+    private final ReturningMembers returning = new ReturningMembers();
     private Optional<String> shutdownBy = Optional.empty();
     private long beganMs = Long.MIN_VALUE;
     private long grownMs;
@@ -48,7 +49,20 @@ final class StreamsMoment {
         return known.plan();
     }
 
+    /** Whether a task is stateful in the latest plan. */
+    boolean isStateful(TaskId task) {
+        Planned known = planned;
+        return known != null
+                && known.plan() instanceof Outcome.Done<TopologyPlan> plan
+                && plan.value().tasks().isStateful(task);
+    }
+
+    ReturningMembers returning() {
+        return returning;
+    }
+
     void heard(String memberId, long nowMs) {
+        returning.resolved(memberId);
         lastHeardMs.put(memberId, nowMs);
     }
 
@@ -57,6 +71,7 @@ final class StreamsMoment {
     }
 
     void forget(String memberId) {
+        returning.resolved(memberId);
         lastHeardMs.remove(memberId);
         offsets.remove(memberId);
         ends.remove(memberId);

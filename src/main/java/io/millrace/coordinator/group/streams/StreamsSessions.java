@@ -49,9 +49,10 @@ public final class StreamsSessions {
     }
 
     private void remove(StreamsGroup group, String memberId, String why, Turn<GroupEvent> turn) {
-        if (group.member(memberId).isPresent()) {
+        group.member(memberId).ifPresent(member -> {
+            group.moment().returning().leaving(group, member, false, turn.nowMs());
             enrolment.remove(group, memberId, RebalanceCause.trouble("member " + memberId + " " + why), turn);
-        }
+        });
     }
 
     /** Gives everybody that was loaded its time again. */

@@ -22,13 +22,14 @@ final class StreamsTargets {
 
     /** Makes a target for the group's epoch and stores what is different in it. */
     static void make(StreamsGroup group, TopologyPlan plan, StreamsRules rules, Turn<GroupEvent> turn) {
+        Map<String, Map<TaskId, Long>> states = statesByProcess(group);
         List<TaskRunner> runners = group.members().stream()
                 .map(member -> new TaskRunner(
                         member.memberId(),
                         member.spec().processId(),
                         member.spec().tags(),
                         member.target(),
-                        group.moment().offsets(member.memberId()).keySet()))
+                        states.getOrDefault(member.spec().processId(), Map.of())))
                 .toList();
         Map<String, Tasks> targets =
                 StickyTasks.assign(runners, plan.tasks(), rules.standbyReplicas(), rules.rackTags());
@@ -42,6 +43,27 @@ final class StreamsTargets {
         // Nobody waits for the one that gives something because of one that gives nothing.
         turn.emit(new StreamsGroupEvent.TargetEpoch(
                 group.groupId(), group.groupEpoch(), plan.isReady() ? turn.nowMs() : 0));
+    }
+
+    /** The states on each disk: those that its members report, those that they run, and those that they ran before a restart. */
+    private static Map<String, Map<TaskId, Long>> statesByProcess(StreamsGroup group) {
+        Map<String, Map<TaskId, Long>> states = new HashMap<>();
+        for (StreamsMember member : group.members()) {
+            Map<TaskId, Long> own = states.computeIfAbsent(member.spec().processId(), unused -> new HashMap<>());
+            group.moment()
+                    .offsets(member.memberId())
+                    .forEach((task, offset) -> own.merge(task, Math.max(0, offset), Math::max));
+            member.running().active().forEach(task -> own.put(task, TaskRunner.CAUGHT_UP));
+        }
+        group.moment().returning().lastProcesses().forEach((task, processId) -> {
+            Map<TaskId, Long> own = states.get(processId);
+            if (own != null) {
+                own.put(task, TaskRunner.CAUGHT_UP);
+            }
+        });
+        // Immutable, so that the members of a process share one map.
+        states.replaceAll((processId, own) -> Map.copyOf(own));
+        return states;
     }
 
     private static List<TaskMove> moves(List<TaskRunner> runners, Map<String, Tasks> targets, long nowMs) {
@@ -67,7 +89,7 @@ final class StreamsTargets {
 
     private static String why(TaskId task, @Nullable TaskRunner holder, TaskRunner taker, Map<String, Tasks> targets) {
         String there =
-                taker.current().standby().contains(task) || taker.states().contains(task)
+                taker.current().standby().contains(task) || taker.states().containsKey(task)
                         ? ", and has a copy of its state"
                         : "";
         if (holder == null) {

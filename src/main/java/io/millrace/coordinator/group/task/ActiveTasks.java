@@ -19,6 +19,8 @@ final class ActiveTasks {
     private static final Comparator<TaskId> ACROSS_PARTS =
             Comparator.comparingInt(TaskId::partition).thenComparing(TaskId::subtopology);
 
+    private static final long NO_STATE = -1;
+
     private final Crew crew;
     private final List<TaskId> tasks;
     /** Least that everybody gets. */
@@ -37,7 +39,7 @@ final class ActiveTasks {
         for (Hand hand : crew.hands()) {
             note(hand, hand.runner.current().standby());
             note(hand, hand.runner.current().warmup());
-            note(hand, hand.runner.states());
+            note(hand, hand.runner.states().keySet());
         }
     }
 
@@ -49,8 +51,11 @@ final class ActiveTasks {
     void assign() {
         Set<TaskId> open = new LinkedHashSet<>(tasks);
         keep(open);
-        place(open, true);
-        place(open, false);
+        place(open, TaskRunner.CAUGHT_UP);
+        place(open, 0);
+        place(open, NO_STATE);
+        new StateSwaps(copies, TaskRunner.CAUGHT_UP).improve(crew);
+        new StateSwaps(copies, 0).improve(crew);
     }
 
     /** Those with most of them are the first to keep one more than the share. */
@@ -107,13 +112,16 @@ final class ActiveTasks {
         return hand.active.size() < share || (hand.active.size() == share && extras > 0);
     }
 
-    /** Gives what is open to the idlest who may have it; parts of the topology are spread before loads are looked at. */
-    private void place(Set<TaskId> open, boolean onlyWithState) {
+    /**
+     * Assigns open tasks to members whose state has at least the given offset. The most recent state wins, then the spread of
+     * subtopologies, then the load.
+     */
+    private void place(Set<TaskId> open, long minOffset) {
         for (TaskId task : List.copyOf(open)) {
-            List<Hand> candidates = onlyWithState ? copies.getOrDefault(task, List.of()) : crew.hands();
+            List<Hand> candidates = minOffset == NO_STATE ? crew.hands() : copies.getOrDefault(task, List.of());
             Hand best = null;
             for (Hand hand : candidates) {
-                if (hasRoom(hand) && (best == null || isBetter(hand, best, task))) {
+                if (hasRoom(hand) && hand.offsetOf(task) >= minOffset && (best == null || isBetter(hand, best, task))) {
                     best = hand;
                 }
             }
@@ -126,6 +134,10 @@ final class ActiveTasks {
     }
 
     private static boolean isBetter(Hand hand, Hand best, TaskId task) {
+        int offsets = Long.compare(hand.offsetOf(task), best.offsetOf(task));
+        if (offsets != 0) {
+            return offsets > 0;
+        }
         int ofPart = Integer.compare(hand.activeOf(task.subtopology()), best.activeOf(task.subtopology()));
         if (ofPart != 0) {
             return ofPart < 0;

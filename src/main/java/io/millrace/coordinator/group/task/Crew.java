@@ -63,6 +63,19 @@ final class Crew {
             activeByPart.merge(task.subtopology(), 1, Integer::sum);
         }
 
+        void deactivate(TaskId task) {
+            active.remove(task);
+            process.tasks.remove(task);
+            activeByPart.merge(task.subtopology(), -1, Integer::sum);
+        }
+
+        /** How recent the state of a task is here; negative without one. An assigned standby counts as caught up. */
+        long offsetOf(TaskId task) {
+            boolean follows = runner.current().standby().contains(task)
+                    || runner.current().warmup().contains(task);
+            return follows ? TaskRunner.CAUGHT_UP : runner.states().getOrDefault(task, -1L);
+        }
+
         void follow(TaskId task) {
             standby.add(task);
             process.tasks.add(task);

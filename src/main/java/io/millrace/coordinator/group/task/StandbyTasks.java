@@ -33,7 +33,7 @@ final class StandbyTasks {
         this.quota = (all + members - 1) / members;
         crew.hands().forEach(hand -> note(hand, hand.runner.current().standby()));
         crew.hands().forEach(hand -> note(hand, hand.runner.current().active()));
-        crew.hands().forEach(hand -> note(hand, hand.runner.states()));
+        crew.hands().forEach(hand -> note(hand, hand.runner.states().keySet()));
     }
 
     private void note(Hand hand, Iterable<TaskId> tasks) {

@@ -60,6 +60,7 @@ public final class StickyTasks {
         boolean stays = isComplete(runners, space, copies)
                 && spread(current, false) <= spread(made, false)
                 && spread(current, true) <= spread(made, true)
+                && withState(runners, current) >= withState(runners, made)
                 && variety(runners, current, tags) >= variety(runners, made, tags);
         return stays ? current : made;
     }
@@ -98,6 +99,15 @@ public final class StickyTasks {
                         each.active().size() + (withStandbys ? each.standby().size() : 0))
                 .summaryStatistics();
         return counts.getMax() - counts.getMin();
+    }
+
+    /** How many active tasks are assigned to a process whose state of them is caught up. */
+    private static long withState(Collection<TaskRunner> runners, Map<String, Tasks> tasks) {
+        return runners.stream()
+                .mapToLong(runner -> tasks.getOrDefault(runner.memberId(), Tasks.NONE).active().stream()
+                        .filter(task -> runner.states().getOrDefault(task, 0L) == TaskRunner.CAUGHT_UP)
+                        .count())
+                .sum();
     }
 
     private record Place(String tag, String value, TaskId task) {}

@@ -27,6 +27,17 @@ public record TaskSpace(SortedMap<String, Part> parts) {
         return part != null && task.partition() >= 0 && task.partition() < part.taskCount();
     }
 
+    /** Whether any task is stateful. */
+    public boolean hasState() {
+        return parts.values().stream().anyMatch(Part::stateful);
+    }
+
+    /** Whether a task exists and is stateful. */
+    public boolean isStateful(TaskId task) {
+        Part part = parts.get(task.subtopology());
+        return part != null && part.stateful();
+    }
+
     /** Every task, those of one part behind each other. */
     public List<TaskId> all() {
         return collect(false);

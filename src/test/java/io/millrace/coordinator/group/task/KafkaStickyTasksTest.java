@@ -38,7 +38,7 @@ class KafkaStickyTasksTest {
         String process = "p-" + ++named;
         for (int thread = 0; thread <= random.nextInt(3); thread++) {
             String id = "m-" + named + "-" + thread;
-            members.put(id, new TaskRunner(id, process, Map.of(), Tasks.NONE, Set.of()));
+            members.put(id, new TaskRunner(id, process, Map.of(), Tasks.NONE, Map.of()));
         }
     }
 
@@ -61,7 +61,7 @@ class KafkaStickyTasksTest {
 
     private void take(Map<String, Tasks> assigned) {
         members.replaceAll((id, member) ->
-                new TaskRunner(id, member.processId(), member.tags(), assigned.getOrDefault(id, Tasks.NONE), Set.of()));
+                new TaskRunner(id, member.processId(), member.tags(), assigned.getOrDefault(id, Tasks.NONE), Map.of()));
     }
 
     @RepeatedTest(60)
@@ -207,7 +207,7 @@ class KafkaStickyTasksTest {
         for (int instance = 0; instance < 200; instance++) {
             String id = "m-" + instance;
             members.put(
-                    id, new TaskRunner(id, "p-" + instance, Map.of("zone", "z" + instance % 3), Tasks.NONE, Set.of()));
+                    id, new TaskRunner(id, "p-" + instance, Map.of("zone", "z" + instance % 3), Tasks.NONE, Map.of()));
         }
         long bestNanos = Long.MAX_VALUE;
         for (int round = 0; round < 30; round++) {

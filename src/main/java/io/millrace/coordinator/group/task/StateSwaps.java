@@ -1,0 +1,95 @@
+package io.millrace.coordinator.group.task;
+
+import io.millrace.coordinator.group.task.Crew.Hand;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeSet;
+
+/**
+ * Rotates active tasks between members so that fewer of them have to restore their state. A greedy assignment can fill a member before
+ * a task whose state is only there gets its turn; this searches for an augmenting path, as bipartite matching does. A rotation stays
+ * within one subtopology, so every member keeps its number of tasks of each. Confined to one assignment.
+ */
+final class StateSwaps {
+    private final Map<TaskId, List<Hand>> copies;
+    private final long minOffset;
+
+    /**
+     * Swaps for one level of state.
+     *
+     * @param copies the members that have some state of a task
+     * @param minOffset an older state counts as none
+     */
+    StateSwaps(Map<TaskId, List<Hand>> copies, long minOffset) {
+        this.copies = copies;
+        this.minOffset = minOffset;
+    }
+
+    private record Move(TaskId task, Hand from) {}
+
+    void improve(Crew crew) {
+        for (Hand hand : crew.hands()) {
+            // Members from which a search found no way back are not searched again, which keeps this linear for each
+            // member.
+            Map<String, Map<Hand, Move>> searched = new HashMap<>();
+            for (TaskId task : new TreeSet<>(hand.active)) {
+                if (!hasState(hand, task) && copies.containsKey(task)) {
+                    Map<Hand, Move> reached = searched.computeIfAbsent(task.subtopology(), unused -> new HashMap<>());
+                    if (rotate(task, hand, reached)) {
+                        reached.clear();
+                    }
+                }
+            }
+        }
+    }
+
+    /** Moves a task to its state, if a chain of moves that loses no state returns another task to its member. */
+    private boolean rotate(TaskId task, Hand start, Map<Hand, Move> reached) {
+        Deque<Hand> queue = new ArrayDeque<>();
+        offer(new Move(task, start), reached, queue);
+        while (!queue.isEmpty()) {
+            Hand hand = queue.removeFirst();
+            for (TaskId other : new TreeSet<>(hand.active)) {
+                if (other.subtopology().equals(task.subtopology())) {
+                    if (hasState(start, other) || !hasState(hand, other)) {
+                        apply(new Move(other, hand), start, reached);
+                        return true;
+                    }
+                    offer(new Move(other, hand), reached, queue);
+                }
+            }
+        }
+        return false;
+    }
+
+    private void offer(Move move, Map<Hand, Move> reached, Deque<Hand> queue) {
+        for (Hand hand : copies.getOrDefault(move.task(), List.of())) {
+            if (hasState(hand, move.task()) && reached.putIfAbsent(hand, move) == null) {
+                queue.addLast(hand);
+            }
+        }
+    }
+
+    private static void apply(Move last, Hand start, Map<Hand, Move> reached) {
+        Move move = last;
+        Hand to = start;
+        while (true) {
+            move.from().deactivate(move.task());
+            to.activate(move.task());
+            to = move.from();
+            if (to.equals(start)) {
+                return;
+            }
+            move = Objects.requireNonNull(reached.get(to));
+        }
+    }
+
+    private boolean hasState(Hand hand, TaskId task) {
+        // Only what is on disk counts: a standby that this assignment has just planned has no state yet.
+        return hand.runner.states().getOrDefault(task, -1L) >= minOffset;
+    }
+}
