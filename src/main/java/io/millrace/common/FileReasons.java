@@ -27,4 +27,21 @@ public final class FileReasons {
         }
         return Quoted.inside(message);
     }
+
+    /** Whether a file could not be opened because the process or the system has no file descriptors left. */
+    public static boolean isOutOfDescriptors(Throwable failure) {
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            if (String.valueOf(cause.getMessage()).contains("Too many open files")) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** What the operator should do about a failed write, as a clause without a full stop. */
+    public static String remedy(Throwable failure) {
+        return isOutOfDescriptors(failure)
+                ? "raise the open file limit (ulimit -n) or lower max.connections"
+                : "free space or repair the disk";
+    }
 }

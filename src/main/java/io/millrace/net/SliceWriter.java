@@ -55,6 +55,9 @@ public final class SliceWriter {
         if (!zeroCopy) {
             return new SliceChunks(records, lost);
         }
+        if (!records.mayKeepOpen()) {
+            return new CopiedSliceRegion(records, lost);
+        }
         try {
             return new SliceRegion(records, lost);
         } catch (IOException unreadable) {

@@ -26,6 +26,11 @@ final class EmptyRecordSlice implements RecordSlice {
     }
 
     @Override
+    public boolean mayKeepOpen() {
+        return true;
+    }
+
+    @Override
     public long position() {
         return 0;
     }

@@ -29,6 +29,9 @@ public interface RecordSlice extends AutoCloseable {
      */
     FileChannel channel() throws IOException;
 
+    /** Whether {@link #channel} stays within the limit on open files. If not, the slice must be sent with {@link #read}. */
+    boolean mayKeepOpen();
+
     /** Where the slice begins in {@link #channel}. */
     long position();
 

@@ -47,7 +47,7 @@ public final class CleanedSegment {
     public void finish() throws IOException {
         segment.seal();
         Path records = segment.records().path();
-        segment.records().channel().force(true);
+        segment.records().force(true);
         segment.indexes().force(segment.records().opener());
         segment.indexes().transactions().force(segment.records().opener());
         FileTime modified = Files.getLastModifiedTime(

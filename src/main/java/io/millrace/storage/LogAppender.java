@@ -204,6 +204,11 @@ final class LogAppender {
             throw failed;
         }
         active.records().accept(sizeBytes);
+        state.hotTail()
+                .onAppend(
+                        state.logEnd().offset(),
+                        sizeBytes,
+                        state.environment().clock().monotonicMs());
         state.producers().endOffset(nextOffset);
         state.advanceLogEnd(new LogPosition(nextOffset, active.baseOffset(), position + sizeBytes));
         aheadOfLog = false;

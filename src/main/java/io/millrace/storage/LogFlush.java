@@ -7,7 +7,6 @@ import io.millrace.storage.segment.LogSegment;
 import io.millrace.storage.segment.SegmentFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
@@ -108,8 +107,7 @@ final class LogFlush implements FlushTicket {
             if (again) {
                 writeAgain(segment);
             }
-            FileChannel channel = records.channel();
-            channel.force(false);
+            records.force(false);
             segment.indexes().transactions().force(records.opener());
             if (segment.baseOffset() != end.segmentBaseOffset()) {
                 forceSealed(segment);

@@ -249,7 +249,7 @@ public final class LogLoader {
         }
         SegmentIndexes indexes =
                 SegmentIndexes.open(directory, baseOffset, config.segmentIndexBytes(), config.indexIntervalBytes());
-        SegmentFile records = new SegmentFile(environment.opener(), file, (int) sizeBytes);
+        SegmentFile records = new SegmentFile(environment.files(), file, (int) sizeBytes);
         return new LogSegment(
                 baseOffset,
                 records,

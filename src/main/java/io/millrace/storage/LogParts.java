@@ -57,6 +57,7 @@ public record LogParts(
     /** Lets the files go as they are; readers that hold a slice keep it. */
     void abandon() throws IOException {
         state.close();
+        flusher.space().release();
         for (LogSegment segment : state.segments().list()) {
             segment.close();
         }

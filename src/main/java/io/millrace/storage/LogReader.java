@@ -20,8 +20,6 @@ import org.jspecify.annotations.Nullable;
  * took from the owner. A segment may be deleted under it; then it looks again.
  */
 final class LogReader {
-    /** Distance from the log's end within which bytes are taken to be in the page cache. */
-    private static final int HOT_BYTES = 4 << 20;
     /** A segment can only vanish once per delete or compaction; more rounds than this mean something is broken. */
     private static final int MAX_ROUNDS = 5;
 
@@ -200,12 +198,8 @@ final class LogReader {
         if (offset < active.baseOffset() || active.baseOffset() != end.segmentBaseOffset()) {
             return false;
         }
-        try {
-            int hint = active.positionHint(offset);
-            return end.position() - hint <= HOT_BYTES && active.checked().contains(hint, end.position());
-        } catch (IOException unreadable) {
-            return false; // The read itself, where blocking is allowed, will meet the fault and say it.
-        }
+        return active.records().isOpen()
+                && state.hotTail().contains(offset, state.environment().clock().monotonicMs());
     }
 
     /** What to do with the batch found; {@code place} as {@code RecentBatches} packs it. */

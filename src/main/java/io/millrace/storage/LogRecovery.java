@@ -108,7 +108,7 @@ final class LogRecovery {
     /** What was behind the recovery point may only be in the page cache; what was before it need not wait again. */
     private void force(LogSegment segment, Scan scan) throws IOException {
         if (scan.cut() || scan.nextOffset() > recoveryPoint) {
-            segment.records().channel().force(false);
+            segment.records().force(false);
         }
     }
 

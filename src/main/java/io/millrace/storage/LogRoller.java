@@ -75,7 +75,7 @@ final class LogRoller {
             LogEnvironment environment, Path directory, long baseOffset, TopicConfig config, long nowMs)
             throws IOException {
         SegmentFile records =
-                new SegmentFile(environment.opener(), LogFiles.of(directory, baseOffset, LogFiles.RECORDS), 0);
+                new SegmentFile(environment.files(), LogFiles.of(directory, baseOffset, LogFiles.RECORDS), 0);
         records.create();
         SegmentIndexes indexes =
                 SegmentIndexes.create(directory, baseOffset, config.segmentIndexBytes(), config.indexIntervalBytes());

@@ -6,6 +6,7 @@ import io.millrace.common.TopicPartition;
 import io.millrace.config.TopicConfig;
 import io.millrace.storage.file.KnownGaps;
 import io.millrace.storage.producer.ProducerStateManager;
+import io.millrace.storage.segment.HotTail;
 import io.millrace.storage.segment.LogSegments;
 import io.millrace.storage.segment.TransactionIndex;
 import java.io.IOException;
@@ -40,6 +41,7 @@ public final class LogState {
     private volatile boolean closed;
 
     private final LogDamage damage = new LogDamage(this);
+    private final HotTail hotTail = new HotTail();
 
     /** Offset in the checkpoint file, or in the one that is being written; the writer of checkpoints sets it. */
     private volatile long recoveryPoint;
@@ -103,6 +105,7 @@ public final class LogState {
         this.directory = directory;
         gaps = new KnownGaps(directory);
         producers.snapshots().directory(directory);
+        segments.list().forEach(segment -> segment.records().movedTo(directory));
     }
 
     KnownGaps gaps() {
@@ -204,6 +207,10 @@ public final class LogState {
         TransactionIndex transactions = segments.active().indexes().transactions();
         transactions.restore();
         transactions.force(environment.opener());
+    }
+
+    HotTail hotTail() {
+        return hotTail;
     }
 
     LogDamage damage() {

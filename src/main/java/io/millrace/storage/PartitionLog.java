@@ -239,7 +239,7 @@ public final class PartitionLog {
         return parts.reader().read(offset, maxBytes, upperBound, minOneBatch); // The log has moved meanwhile.
     }
 
-    /** Whether a read at {@code offset} is near the log's end, so that its bytes are in the page cache. Any thread. */
+    /** Whether a read at {@code offset} is of recently written bytes in an open file, so that it will not block. Any thread. */
     public boolean isHot(long offset) {
         return parts.reader().isHot(offset);
     }

@@ -51,7 +51,7 @@ public final class SegmentSwap {
         long baseOffset = sources.get(0).baseOffset();
         Path directory = state.directory();
         SegmentFile records = new SegmentFile(
-                state.environment().opener(),
+                state.environment().files(),
                 LogFiles.of(directory, baseOffset, LogFiles.RECORDS + LogFiles.CLEANED),
                 0);
         SegmentIndexes indexes = SegmentIndexes.createCleaned(

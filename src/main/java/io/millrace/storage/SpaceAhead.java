@@ -1,5 +1,6 @@
 package io.millrace.storage;
 
+import io.millrace.storage.file.PreallocationBudget;
 import io.millrace.storage.file.SpareRoom;
 import io.millrace.storage.segment.SegmentFile;
 import java.io.IOException;
@@ -42,6 +43,9 @@ final class SpaceAhead {
 
     /** What the last count calls for; 0 for nothing. */
     private int stepBytes;
+
+    /** This log's share of the broker's {@link PreallocationBudget}: at least what is preallocated. */
+    private int reservedBytes;
 
     private long lastForceNanos;
     private volatile boolean underWay;
@@ -87,9 +91,28 @@ final class SpaceAhead {
         if (target - records.sizeBytes() < STEP_BYTES_MIN) {
             return Optional.empty(); // The next segment is near.
         }
+        if (!reserve(stepBytes)) {
+            return Optional.empty();
+        }
         underWay = true;
         SegmentFile.Preparation preparation = records.prepare((int) target);
         return Optional.of(() -> prepare(preparation));
+    }
+
+    private boolean reserve(int wantedBytes) {
+        if (wantedBytes > reservedBytes) {
+            if (!state.environment().preallocation().tryReserve(wantedBytes - reservedBytes)) {
+                return false;
+            }
+            reservedBytes = wantedBytes;
+        }
+        return true;
+    }
+
+    /** Returns this log's share to the broker's budget. */
+    void release() {
+        state.environment().preallocation().release(reservedBytes);
+        reservedBytes = 0;
     }
 
     private void prepare(SegmentFile.Preparation preparation) {
@@ -114,9 +137,12 @@ final class SpaceAhead {
     /** Gives back what a log has that is not forced often any more. Owner, from time to time. */
     void giveBack() throws IOException {
         SegmentFile records = state.segments().active().records();
-        if (!underWay && records.preparedBytes() > 0 && (stepBytes == 0 || nowNanos() - lastForceNanos > IDLE_NANOS)) {
+        if (!underWay
+                && (reservedBytes > 0 || records.preparedBytes() > 0)
+                && (stepBytes == 0 || nowNanos() - lastForceNanos > IDLE_NANOS)) {
             stepBytes = 0;
             records.trim();
+            release();
         }
     }
 }

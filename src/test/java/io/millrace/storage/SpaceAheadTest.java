@@ -3,6 +3,7 @@ package io.millrace.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.config.TopicConfig;
+import io.millrace.storage.file.PreallocationBudget;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,6 +45,25 @@ class SpaceAheadTest {
 
             appendAndFlush(fixture, 20, 20, 100_000);
             assertThat(fixture.log().spaceAhead()).isEmpty();
+        }
+    }
+
+    @Test
+    void preallocatesNoMoreThanTheBrokersBudget(@TempDir Path directory) throws IOException {
+        try (LogFixture fixture = new LogFixture(directory, TopicConfig.defaults())) {
+            PreallocationBudget budget =
+                    fixture.log().parts().state().environment().preallocation();
+            assertThat(budget.tryReserve(PreallocationBudget.MAX_BYTES)).isTrue();
+            appendAndFlush(fixture, 20, 20, 100);
+            assertThat(fixture.log().spaceAhead()).isEmpty();
+
+            budget.release(PreallocationBudget.MAX_BYTES);
+            fixture.log().spaceAhead().orElseThrow().run();
+
+            assertThat(budget.tryReserve(PreallocationBudget.MAX_BYTES)).isFalse();
+            fixture.clock.advanceMs(6_000);
+            fixture.log().giveSpaceBack();
+            assertThat(budget.tryReserve(PreallocationBudget.MAX_BYTES)).isTrue();
         }
     }
 

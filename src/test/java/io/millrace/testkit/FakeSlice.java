@@ -68,6 +68,11 @@ public final class FakeSlice implements RecordSlice {
     }
 
     @Override
+    public boolean mayKeepOpen() {
+        return true;
+    }
+
+    @Override
     public long position() {
         return POSITION;
     }

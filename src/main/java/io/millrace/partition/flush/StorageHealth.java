@@ -1,5 +1,6 @@
 package io.millrace.partition.flush;
 
+import io.millrace.common.FileReasons;
 import io.millrace.common.Quoted;
 import io.millrace.common.Refusal;
 import io.millrace.storage.PartitionLog;
@@ -25,6 +26,9 @@ public final class StorageHealth {
 
     private volatile boolean forcesFail;
 
+    /** Whether the last failure was caused by the open file limit rather than by the disk. */
+    private volatile boolean outOfDescriptors;
+
     /** Not before this, the disk is tried again; meaningful while writes fail. */
     private long nextProbeMs;
 
@@ -34,6 +38,10 @@ public final class StorageHealth {
 
     /** What the disk does not do any more, as the part of a sentence; empty when it is well. */
     public Optional<String> failing() {
+        if (outOfDescriptors && (writesFail || forcesFail)) {
+            return Optional.of(
+                    "the process has too many open files (ulimit -n) to write in " + partitionLog.directory());
+        }
         return writesFail || forcesFail
                 ? Optional.of("the disk does not take " + (writesFail ? "writes" : "forces") + " in "
                         + partitionLog.directory())
@@ -78,6 +86,7 @@ public final class StorageHealth {
 
     public Refusal writeFailed(IOException failure) {
         Refusal refusal = refusal("could not write", failure);
+        outOfDescriptors = FileReasons.isOutOfDescriptors(failure);
         writesFail = true;
         if (!toldOfWrites) {
             toldOfWrites = true;
@@ -88,6 +97,7 @@ public final class StorageHealth {
 
     public Refusal forceFailed(Exception failure) {
         Refusal refusal = refusal("could not force what was written to the disk", failure);
+        outOfDescriptors = FileReasons.isOutOfDescriptors(failure);
         if (!forcesFail) {
             forcesFail = true;
             log.warn("{}", refusal.message());
@@ -101,6 +111,6 @@ public final class StorageHealth {
                 Refusal.Reason.STORAGE_ERROR,
                 partitionLog.topicPartition() + ": " + what + " in " + partitionLog.directory() + " ("
                         + Quoted.inside(failure.getMessage())
-                        + "): free space or repair the disk; writes resume by themselves");
+                        + "): " + FileReasons.remedy(failure) + "; writes resume by themselves");
     }
 }

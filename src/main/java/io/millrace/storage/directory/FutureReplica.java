@@ -222,8 +222,7 @@ public final class FutureReplica {
             long position = from;
             while (position < limit) {
                 failIfCancelled();
-                long count =
-                        segment.records().channel().transferTo(position, Math.min(CHUNK_BYTES, limit - position), out);
+                long count = segment.records().transferTo(position, Math.min(CHUNK_BYTES, limit - position), out);
                 if (count <= 0) {
                     throw new IOException(segment.records().path() + " ends at byte " + position + ", not at " + limit);
                 }

@@ -229,6 +229,7 @@ public final class LogManager implements AutoCloseable {
         directoryOf(log).partitionCount().decrementAndGet();
         environment.deletions().forget(directory);
         environment.deletions().add(renamed, log.config().fileDeleteDelayMs());
+        log.parts().state().directory(renamed);
         log.abandon();
     }
 

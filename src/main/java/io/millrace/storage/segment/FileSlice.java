@@ -6,15 +6,17 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A run of bytes in a segment's file. Confined to its receiver; keeps the file open, also when it has been deleted
+ * A run of bytes in a segment's file. Confined to its receiver; keeps the file readable, also when it has been deleted
  * meanwhile, until closed.
  */
 public final class FileSlice implements RecordSlice {
     private final SegmentFile file;
     private final int position;
     private final int sizeBytes;
+    private @Nullable FileChannel held;
     private boolean closed;
 
     /** Takes over one reference on {@code file}. */
@@ -47,7 +49,7 @@ public final class FileSlice implements RecordSlice {
         int limit = destination.limit();
         destination.limit(destination.position() + wanted);
         try {
-            int count = file.channel().read(destination, (long) position + sliceOffset);
+            int count = file.read(destination, (long) position + sliceOffset);
             if (count < 0) {
                 throw lost(sliceOffset);
             }
@@ -58,8 +60,25 @@ public final class FileSlice implements RecordSlice {
     }
 
     @Override
+    public boolean mayKeepOpen() {
+        return file.cached().mayHold();
+    }
+
+    @Override
     public FileChannel channel() throws IOException {
-        return file.channel();
+        FileChannel channel = held;
+        if (channel == null) {
+            channel = file.cached().hold();
+            held = channel;
+        }
+        return channel;
+    }
+
+    private void unhold() {
+        if (held != null) {
+            held = null;
+            file.cached().unhold();
+        }
     }
 
     @Override
@@ -72,6 +91,7 @@ public final class FileSlice implements RecordSlice {
         if (bytes >= sizeBytes) {
             return this;
         }
+        unhold();
         closed = true; // The reference on the file goes on with the new one.
         return new FileSlice(file, position, bytes);
     }
@@ -86,6 +106,7 @@ public final class FileSlice implements RecordSlice {
         if (closed) {
             return;
         }
+        unhold();
         closed = true;
         try {
             file.release();

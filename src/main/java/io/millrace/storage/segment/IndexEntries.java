@@ -2,6 +2,7 @@ package io.millrace.storage.segment;
 
 import io.millrace.common.Invariants;
 import io.millrace.common.file.FileReplacement;
+import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -12,196 +13,250 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The entries of an index file: a read-only mapping of those in the file, followed by a short tail in memory.
+ * The entries of an index: the last few on the heap, the others only in the file.
  *
- * <p>Changed by the partition's owner. Readers on any thread take one {@link View}, which never changes: appending writes
- * behind the counts of all published views, and entries are dropped by copying, never in place. The file is written with
- * ordinary writes, so that a full disk is an exception; it shrinks only behind every mapping, or is replaced by a new
- * file, so that a mapping never reaches behind its file's end.
+ * <p>Changed by the partition's owner. A search on any thread sees the entries of one moment: it works on an immutable {@link View},
+ * and starts again if the file was truncated, renamed or deleted meanwhile.
  */
 final class IndexEntries {
     private static final Logger log = LoggerFactory.getLogger(IndexEntries.class);
-    private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
-    private static final ByteBuffer ZEROS = ByteBuffer.allocate(8192).asReadOnlyBuffer();
-    /** Tail length at which it moves to the file: bounds the memory of an active index. */
-    private static final int SPILL_COUNT = 4096;
 
-    private static final int FIRST_TAIL_COUNT = 8;
+    /** The tail grows beyond this only while its entries cannot be written. */
+    private static final int TAIL_COUNT = 64;
+
+    /** Entries that stay in the tail after they were written, for consumers near the log end. */
+    private static final int KEPT_COUNT = 8;
+
+    /** The owner flushes after this many new entries. */
+    static final int FLUSH_COUNT = TAIL_COUNT - KEPT_COUNT;
+
+    /** Most searches end within this many entries before the tail. */
+    private static final int RECENT_COUNT = 256;
 
     /** The default of {@code segment.index.bytes}. */
     private static final int KAFKAS_INDEX_BYTES = 10 << 20;
 
-    /** How entries may follow each other. */
+    private static final View EMPTY = new View(0, ByteBuffer.allocate(0), 0);
+    private static final Split NOTHING = new Split(0, null, null);
+
+    /** A relative offset and a position, or a timestamp and a relative offset. */
+    record Entry(long key, int value) {}
+
+    /** Whether an entry may follow another one. Key and value before the first entry are -1. */
     interface Order {
-        /** Whether entry {@code index} may stand behind entry {@code index - 1}, or first. */
-        boolean holds(View view, int index);
+        boolean holds(long previousKey, int previousValue, long key, int value);
     }
 
-    /** Entries as they were at one moment. Immutable up to its counts. */
-    record View(int entryBytes, ByteBuffer mapped, int mappedCount, ByteBuffer tail, int tailCount) {
-        int count() {
-            return mappedCount + tailCount;
+    /** The format of an entry: a key of 4 or 8 bytes, then a value of 4. */
+    record Layout(int keyBytes, Order order) {
+        int entryBytes() {
+            return keyBytes + Integer.BYTES;
         }
 
-        long longAt(int index, int fieldAt) {
-            return index < mappedCount
-                    ? mapped.getLong(index * entryBytes + fieldAt)
-                    : tail.getLong((index - mappedCount) * entryBytes + fieldAt);
+        long keyAt(ByteBuffer bytes, int at) {
+            return keyBytes == Long.BYTES ? bytes.getLong(at) : bytes.getInt(at);
         }
 
-        int intAt(int index, int fieldAt) {
-            return index < mappedCount
-                    ? mapped.getInt(index * entryBytes + fieldAt)
-                    : tail.getInt((index - mappedCount) * entryBytes + fieldAt);
+        int valueAt(ByteBuffer bytes, int at) {
+            return bytes.getInt(at + keyBytes);
         }
 
-        /** Number of entries whose field is below {@code limit}; for fields that rise from entry to entry. */
-        int countBelow(int fieldAt, long limit) {
-            int low = 0;
-            int high = count();
-            while (low < high) {
-                int middle = (low + high) >>> 1;
-                if (intAt(middle, fieldAt) < limit) {
-                    low = middle + 1;
-                } else {
-                    high = middle;
-                }
-            }
-            return low;
+        Entry read(ByteBuffer bytes, int at) {
+            return new Entry(keyAt(bytes, at), valueAt(bytes, at));
+        }
+
+        ByteBuffer write(ByteBuffer bytes, int at, long key, int value) {
+            return (keyBytes == Long.BYTES ? bytes.putLong(at, key) : bytes.putInt(at, (int) key))
+                    .putInt(at + keyBytes, value);
         }
     }
 
-    private final int entryBytes;
-    private final Order order;
-    private final View empty;
+    /** The field that a search compares. Both rise from entry to entry. */
+    enum Field {
+        KEY,
+        VALUE
+    }
+
+    /** The result of a search: how many entries are at or below the limit, the last of them, and the one after it. */
+    record Split(int count, @Nullable Entry last, @Nullable Entry next) {}
+
+    /** The entries at one moment. The tail holds the last ones, at least one; appends write after its count. */
+    private record View(int count, ByteBuffer tail, int tailCount) {
+        int tailStart() {
+            return count - tailCount;
+        }
+    }
+
+    private final Layout layout;
     private volatile Path file;
-    /** Null while sealed and not looked at. */
-    private volatile @Nullable View view;
-    /** Entries of the view that the file holds; -1: the file must be made anew. Meaningless while sealed. */
+
+    /** Null while the index is sealed and has not been read. */
+    private final AtomicReference<@Nullable View> view = new AtomicReference<>();
+
+    /** Raised after a view is published and before the file loses entries of older views, and after a rename. */
+    private volatile int generation;
+
+    /** Entries of the view that the file holds; -1 if the file must be recreated. Meaningless while sealed. */
     private int flushedCount;
 
     private boolean active;
 
-    private IndexEntries(Path file, int entryBytes, Order order) {
+    private IndexEntries(Path file, Layout layout) {
         this.file = file;
-        this.entryBytes = entryBytes;
-        this.order = order;
-        this.empty = new View(entryBytes, NOTHING, 0, NOTHING, 0);
+        this.layout = layout;
     }
 
-    static IndexEntries create(Path file, int entryBytes, Order order) {
-        IndexEntries entries = new IndexEntries(file, entryBytes, order);
+    static IndexEntries create(Path file, Layout layout) {
+        IndexEntries entries = new IndexEntries(file, layout);
         entries.active = true;
-        entries.view = entries.empty;
+        entries.view.set(EMPTY);
         entries.flushedCount = -1;
         return entries;
     }
 
-    static IndexEntries open(Path file, int entryBytes, Order order) {
-        return new IndexEntries(file, entryBytes, order);
+    static IndexEntries open(Path file, Layout layout) {
+        return new IndexEntries(file, layout);
     }
 
     Path file() {
         return file;
     }
 
-    /** The entries now; those of a sealed file are mapped at the first call. Any thread. */
-    View view() throws IOException {
-        View known = view;
-        return known != null ? known : mapSealed();
+    // --- Reads: any thread ---
+
+    int count() throws IOException {
+        return view().count();
     }
 
-    private View mapSealed() throws IOException {
-        View mapped;
+    /** The key of the last entry, or {@code none}. */
+    long lastKey(long none) throws IOException {
+        View now = view();
+        return now.count() == 0 ? none : layout.keyAt(now.tail(), (now.tailCount() - 1) * layout.entryBytes());
+    }
+
+    @Nullable
+    Entry last() throws IOException {
+        View now = view();
+        return now.count() == 0 ? null : inTail(now, now.count() - 1);
+    }
+
+    /** Finds the entries whose field is at most {@code limit}. Finds none if the file is gone: the caller then scans the segment. */
+    Split search(Field field, long limit) throws IOException {
+        while (true) {
+            int before = generation;
+            Split found;
+            try {
+                found = search(view(), field, limit);
+            } catch (NoSuchFileException | EOFException gone) {
+                found = NOTHING;
+            }
+            if (generation == before) {
+                return found;
+            }
+        }
+    }
+
+    private Split search(View now, Field field, long limit) throws IOException {
+        int low = 0;
+        int high = now.count();
+        Entry last = null;
+        Entry next = null;
+        IndexFile opened = null;
         try {
-            mapped = map();
+            for (int probe = now.tailStart(); low < high; ) {
+                Entry entry;
+                if (probe >= now.tailStart()) {
+                    entry = inTail(now, probe);
+                } else {
+                    opened = opened == null ? new IndexFile(file, layout) : opened;
+                    entry = opened.entry(probe);
+                }
+                if ((field == Field.KEY ? entry.key() : entry.value()) <= limit) {
+                    low = probe + 1;
+                    last = entry;
+                } else {
+                    high = probe;
+                    next = entry;
+                }
+                int middle = (low + high) >>> 1;
+                probe = high == now.tailStart() ? Math.max(middle, high - RECENT_COUNT) : middle;
+            }
+        } finally {
+            if (opened != null) {
+                opened.close();
+            }
+        }
+        return new Split(low, last, next);
+    }
+
+    private Entry inTail(View now, int index) {
+        return layout.read(now.tail(), (index - now.tailStart()) * layout.entryBytes());
+    }
+
+    private View view() throws IOException {
+        View known = view.get();
+        if (known != null) {
+            return known;
+        }
+        IndexFile.Contents contents;
+        try {
+            contents = check();
         } catch (NoSuchFileException missing) {
-            return empty; // Being deleted or renamed under us; the caller scans without it.
+            return EMPTY; // It is being deleted or renamed.
         }
-        Optional<String> damage = damageIn(mapped);
-        if (damage.isPresent()) {
-            log.warn("Not using {}, reads scan the segment instead: it {}", file, damage.get());
-            mapped = empty;
-        }
-        View known = mapped.count() == 0 ? empty : withoutZeros(mapped);
-        view = known; // Two readers may both map: either view serves.
-        return known;
+        contents.damage()
+                .ifPresent(damage -> log.warn("Not using {}, reads scan the segment instead: it {}", file, damage));
+        View loaded = endingWith(contents.count(), contents.last());
+        return Objects.requireNonNullElse(view.compareAndExchange(null, loaded), loaded);
     }
 
-    private View map() throws IOException {
-        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
-            return mapped(channel, (int) Math.min(channel.size(), Integer.MAX_VALUE));
+    private View endingWith(int count, @Nullable Entry last) {
+        return last == null
+                ? EMPTY
+                : new View(
+                        count, layout.write(ByteBuffer.allocate(layout.entryBytes()), 0, last.key(), last.value()), 1);
+    }
+
+    private IndexFile.Contents check() throws IOException {
+        while (true) {
+            int before = generation;
+            try (IndexFile opened = new IndexFile(file, layout)) {
+                if (generation == before) { // Otherwise the name may belong to another segment's index.
+                    return opened.check();
+                }
+            }
         }
     }
 
-    private View mapped(FileChannel channel, int sizeBytes) throws IOException {
-        ByteBuffer bytes = sizeBytes == 0 ? NOTHING : channel.map(FileChannel.MapMode.READ_ONLY, 0, sizeBytes);
-        return new View(entryBytes, bytes, sizeBytes / entryBytes, NOTHING, 0);
-    }
-
-    /** Reads the file and says why it cannot be trusted. */
+    /** Reads the file and returns why it cannot be used. */
     Optional<String> damage() throws IOException {
         try {
-            return damageIn(map());
+            IndexFile.Contents contents = check();
+            if (contents.damage().isEmpty()) {
+                view.compareAndSet(null, endingWith(contents.count(), contents.last()));
+            }
+            return contents.damage();
         } catch (NoSuchFileException missing) {
             return Optional.of("is missing");
         }
     }
 
-    private Optional<String> damageIn(View mapped) {
-        if (mapped.mapped.capacity() % entryBytes != 0) {
-            return Optional.of(
-                    "has a size of " + mapped.mapped.capacity() + " bytes, which is not a multiple of " + entryBytes);
-        }
-        int sound = soundCount(mapped);
-        return onlyZerosFrom(mapped.mapped, sound * entryBytes)
-                ? Optional.empty()
-                : Optional.of("has entry " + sound + " out of order");
-    }
+    // --- Changes: owner only ---
 
-    /** Compares whole blocks: a Kafka that was killed leaves 10 MB of zeros in both indexes of every partition. */
-    private static boolean onlyZerosFrom(ByteBuffer bytes, int from) {
-        for (int at = from; at < bytes.capacity(); at += ZEROS.capacity()) {
-            int length = Math.min(ZEROS.capacity(), bytes.capacity() - at);
-            if (bytes.slice(at, length).mismatch(ZEROS.slice(0, length)) >= 0) {
-                return false;
-            }
-        }
-        return true;
-    }
-
-    /** Entries before the first that is out of order; Kafka fills the rest of an active index file with zeros. */
-    private int soundCount(View mapped) {
-        int count = 0;
-        while (count < mapped.count() && order.holds(mapped, count)) {
-            count++;
-        }
-        // Zeros never follow an entry in order, but may look like a first one.
-        return count == 1 && isZero(mapped, 0) ? 0 : count;
-    }
-
-    private boolean isZero(View mapped, int index) {
-        return mapped.longAt(index, 0) == 0 && mapped.intAt(index, entryBytes - Integer.BYTES) == 0;
-    }
-
-    private View withoutZeros(View mapped) {
-        return new View(entryBytes, mapped.mapped, soundCount(mapped), NOTHING, 0);
-    }
-
-    /** Makes a sealed file appendable again. */
+    /** Makes a sealed index appendable again, and truncates the file after its valid entries. */
     void activate() throws IOException {
         if (!active) {
             View known = view();
-            view = known;
+            view.set(known);
             flushedCount = known.count();
             active = true;
-            if (known.mapped.capacity() > known.count() * entryBytes) {
-                replaceBy(known, known.count());
+            if (Files.exists(file) && Files.size(file) > (long) known.count() * layout.entryBytes()) {
                 write();
             }
         }
@@ -212,7 +267,7 @@ final class IndexEntries {
      * where a clean stop is told: Kafka would take them for entries, the last one for the youngest record, and delete records of 1970.
      */
     void dropZeros(int maxBytes) throws IOException {
-        int preallocatedBytes = Math.min(maxBytes, KAFKAS_INDEX_BYTES) / entryBytes * entryBytes;
+        int preallocatedBytes = Math.min(maxBytes, KAFKAS_INDEX_BYTES) / layout.entryBytes() * layout.entryBytes();
         if (Files.exists(file) && Files.size(file) >= preallocatedBytes) {
             activate();
             seal();
@@ -220,97 +275,66 @@ final class IndexEntries {
         }
     }
 
-    /** Space for one entry behind the last; the caller writes it at the returned index and then calls {@link #publish}. */
-    ByteBuffer reserve() {
+    /** Adds an entry on the heap; {@link #flush} writes it. */
+    void append(long key, int value) {
         View now = current();
-        if (now.tailCount > 0 && now.tailCount % SPILL_COUNT == 0) {
-            spill();
-            now = current();
+        int entryBytes = layout.entryBytes();
+        ByteBuffer tail = now.tail();
+        int tailCount = now.tailCount();
+        if (tailCount * entryBytes == tail.capacity()) {
+            int kept = tailCount < TAIL_COUNT ? tailCount : Math.max(KEPT_COUNT, unflushedCount());
+            int capacity = kept < TAIL_COUNT ? Math.min(TAIL_COUNT, Math.max(KEPT_COUNT, 2 * tailCount)) : 2 * kept;
+            tail = ByteBuffer.allocate(capacity * entryBytes)
+                    .put(0, tail, (tailCount - kept) * entryBytes, kept * entryBytes);
+            tailCount = kept;
         }
-        if (now.tailCount * entryBytes == now.tail.capacity()) {
-            ByteBuffer larger = ByteBuffer.allocate(Math.max(FIRST_TAIL_COUNT, 2 * now.tailCount) * entryBytes);
-            larger.put(0, now.tail, 0, now.tailCount * entryBytes);
-            now = new View(entryBytes, now.mapped, now.mappedCount, larger, now.tailCount);
-            view = now;
-        }
-        return now.tail;
+        view.set(new View(now.count() + 1, layout.write(tail, tailCount * entryBytes, key, value), tailCount + 1));
     }
 
-    /** Byte index of the next entry in the buffer that {@link #reserve} returned. */
-    int reservedAt() {
-        return current().tailCount * entryBytes;
-    }
-
-    /** Makes the entry that was written behind the last one visible. */
-    void publish() {
-        View now = current();
-        view = new View(entryBytes, now.mapped, now.mappedCount, now.tail, now.tailCount + 1);
+    int unflushedCount() {
+        return current().count() - Math.max(flushedCount, 0);
     }
 
     private View current() {
         Invariants.check(active, "a sealed index cannot be changed");
-        return Objects.requireNonNull(view);
+        return Objects.requireNonNull(view.get());
     }
 
-    /** Moves the tail to the file. */
-    private void spill() {
-        try {
-            flush();
-            View now = current();
-            try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
-                view = mapped(channel, now.count() * entryBytes);
-            }
-        } catch (IOException stillInMemory) {
-            // The entries stay in the tail, whose length the index size bounds; the next flush reports a lasting fault.
-            log.debug("Could not write {} now", file, stillInMemory);
-        }
-    }
-
-    /** Drops all entries from {@code count} on. */
-    void truncateToCount(int count) throws IOException {
+    /** Drops the entries whose field is above {@code limit}. */
+    void truncateAbove(Field field, long limit) throws IOException {
         View now = current();
-        if (count >= now.count()) {
+        Split kept = search(field, limit);
+        if (kept.count() == now.count()) {
             return;
         }
-        ByteBuffer kept;
-        if (count >= now.mappedCount) {
-            kept = copy(now.tail, count - now.mappedCount);
-            view = new View(entryBytes, now.mapped, now.mappedCount, kept, count - now.mappedCount);
-        } else {
-            replaceBy(now, count);
-        }
-        flushedCount = Math.min(flushedCount, count);
-        write(); // At once: entries behind the log's end must not come back after a crash.
+        int tailCount = kept.count() - now.tailStart();
+        int tailBytes = tailCount * layout.entryBytes();
+        replaceView(
+                tailCount > 0
+                        ? new View(
+                                kept.count(),
+                                ByteBuffer.allocate(tailBytes).put(0, now.tail(), 0, tailBytes),
+                                tailCount)
+                        : endingWith(kept.count(), kept.last()));
+        flushedCount = Math.min(flushedCount, kept.count());
+        write(); // Immediately: entries after the log end must not come back after a crash.
     }
 
-    /** Keeps the first entries of a mapping. Readers may hold it: the file stays as it is for them, and a new one takes its name. */
-    private void replaceBy(View known, int count) throws IOException {
-        view = new View(entryBytes, NOTHING, 0, copy(known.mapped, count), count);
-        deleteFile();
+    @SuppressWarnings("NonAtomicVolatileUpdate") // Only the owner writes it.
+    private void replaceView(@Nullable View next) {
+        view.set(next);
+        generation++;
     }
 
-    private ByteBuffer copy(ByteBuffer source, int count) {
-        return ByteBuffer.allocate(count * entryBytes).put(0, source, 0, count * entryBytes);
-    }
-
-    /** Drops all entries without looking at them and makes the index active. */
+    /** Drops all entries without reading them and makes the index active. */
     void clear() throws IOException {
         active = true;
-        view = empty;
-        deleteFile();
+        deleteIfExists();
     }
 
-    private void deleteFile() throws IOException {
-        Files.deleteIfExists(file);
-        flushedCount = -1;
-    }
-
-    /** Writes what the file lacks. */
+    /** Writes the entries that the file lacks. */
     void flush() throws IOException {
-        if (!active) {
-            return;
-        }
-        if (flushedCount != current().count()) {
+        if (active && flushedCount != current().count()) {
             write();
         }
     }
@@ -318,14 +342,14 @@ final class IndexEntries {
     private void write() throws IOException {
         View now = current();
         if (flushedCount < 0) {
-            Files.deleteIfExists(file); // Of an earlier life, and perhaps mapped.
+            Files.deleteIfExists(file);
             flushedCount = 0;
         }
+        int entryBytes = layout.entryBytes();
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-            ByteBuffer rest = now.tail.duplicate();
-            int from = Math.max(flushedCount - now.mappedCount, 0) * entryBytes;
-            rest.limit(now.tailCount * entryBytes).position(from);
-            long position = (long) now.mappedCount * entryBytes + from;
+            ByteBuffer rest = now.tail()
+                    .slice((flushedCount - now.tailStart()) * entryBytes, (now.count() - flushedCount) * entryBytes);
+            long position = (long) flushedCount * entryBytes;
             while (rest.hasRemaining()) {
                 position += channel.write(rest, position);
             }
@@ -337,7 +361,7 @@ final class IndexEntries {
     void seal() throws IOException {
         flush();
         active = false;
-        view = null;
+        view.set(null);
     }
 
     void renameTo(Path target) throws IOException {
@@ -345,9 +369,12 @@ final class IndexEntries {
             Files.move(file, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         }
         file = target;
+        replaceView(view.get());
     }
 
     void deleteIfExists() throws IOException {
+        replaceView(EMPTY);
+        flushedCount = -1;
         Files.deleteIfExists(file);
     }
 }

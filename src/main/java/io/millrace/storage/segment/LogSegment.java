@@ -185,13 +185,6 @@ public final class LogSegment {
         return RecentBatches.UNKNOWN;
     }
 
-    /** A position not behind the batch of {@code offset}, told without touching a file. Any thread, active. */
-    public int positionHint(long offset) throws IOException {
-        RecentBatches places = recent;
-        long place = places == null ? RecentBatches.UNKNOWN : places.find(offset);
-        return place == RecentBatches.UNKNOWN ? indexes.positionOf(offset, records) : RecentBatches.position(place);
-    }
-
     /** A cursor with a window of this thread: only one at a time, and not kept. */
     public BatchCursor cursor(int position, int limit) {
         return new BatchCursor(records, position, limit, LOOKUP_WINDOW.get());
@@ -251,14 +244,14 @@ public final class LogSegment {
 
     /** Removes the files and leaves it to the owner to let them go. Owner. */
     public void deleteFiles() throws IOException {
-        records.closeSpace(); // Another file may have the name soon.
+        records.detach(); // Another file may have the name soon.
         Files.deleteIfExists(records.path());
         indexes.deleteIfExists();
     }
 
     /** Ends the owner's use: the channel closes with the last reader. */
     public void close() throws IOException {
-        records.closeSpace();
+        records.detach();
         records.release();
     }
 }

@@ -2,7 +2,6 @@ package io.millrace.storage.segment;
 
 import io.millrace.common.Invariants;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -12,13 +11,13 @@ import java.util.OptionalLong;
  *
  * <p>Changed by the partition's owner; {@link #lookup} is for any thread, because entries are published as immutable
  * snapshots. The file has no checksum: a looked-up position is where to start scanning, and the scanner checks what it finds.
- * An index is <em>active</em> (entries in memory until flushed, never preallocated) or <em>sealed</em> (nothing in memory
- * until the first lookup maps the file for reading).
+ * An index is <em>active</em> (appendable, never preallocated) or <em>sealed</em> (its file is checked by the first lookup).
  */
 final class OffsetIndex {
-    private static final int ENTRY_BYTES = 8;
-    private static final int RELATIVE_OFFSET_AT = 0;
-    private static final int POSITION_AT = 4;
+    private static final IndexEntries.Layout LAYOUT = new IndexEntries.Layout(
+            Integer.BYTES,
+            (previousOffset, previousPosition, offset, position) ->
+                    offset > previousOffset && position > previousPosition);
 
     private final IndexEntries entries;
     private final long baseOffset;
@@ -27,30 +26,17 @@ final class OffsetIndex {
     private OffsetIndex(IndexEntries entries, long baseOffset, int maxBytes) {
         this.entries = entries;
         this.baseOffset = baseOffset;
-        this.maxCount = Math.max(maxBytes / ENTRY_BYTES, 1);
+        this.maxCount = Math.max(maxBytes / LAYOUT.entryBytes(), 1);
     }
 
     /** An empty active index; the file is made by the first {@link #flush}. */
     static OffsetIndex create(Path file, long baseOffset, int maxBytes) {
-        return new OffsetIndex(IndexEntries.create(file, ENTRY_BYTES, OffsetIndex::rises), baseOffset, maxBytes);
+        return new OffsetIndex(IndexEntries.create(file, LAYOUT), baseOffset, maxBytes);
     }
 
     /** A sealed index over an existing file, of which nothing is read yet. */
     static OffsetIndex open(Path file, long baseOffset, int maxBytes) {
-        return new OffsetIndex(IndexEntries.open(file, ENTRY_BYTES, OffsetIndex::rises), baseOffset, maxBytes);
-    }
-
-    private static boolean rises(IndexEntries.View view, int index) {
-        return relativeOffset(view, index) > (index == 0 ? -1 : relativeOffset(view, index - 1))
-                && position(view, index) > (index == 0 ? -1 : position(view, index - 1));
-    }
-
-    private static int relativeOffset(IndexEntries.View view, int index) {
-        return view.intAt(index, RELATIVE_OFFSET_AT);
-    }
-
-    private static int position(IndexEntries.View view, int index) {
-        return view.intAt(index, POSITION_AT);
+        return new OffsetIndex(IndexEntries.open(file, LAYOUT), baseOffset, maxBytes);
     }
 
     /** Reads the file and says why it cannot be trusted (missing, cut, not rising); then the caller rebuilds it. */
@@ -75,8 +61,6 @@ final class OffsetIndex {
 
     /** Active only: {@code offset} is above {@link #lastOffset} and the index is not full. */
     void append(long offset, int position) throws IOException {
-        IndexEntries.View view = entries.view();
-        int count = view.count();
         long relativeOffset = offset - baseOffset;
         Invariants.check(
                 relativeOffset >= 0 && relativeOffset <= Integer.MAX_VALUE,
@@ -84,53 +68,49 @@ final class OffsetIndex {
                 offset,
                 baseOffset);
         Invariants.check(
-                count == 0 || relativeOffset > relativeOffset(view, count - 1),
+                relativeOffset > entries.lastKey(-1),
                 "offset %d is not above the last entry of the segment at %d",
                 offset,
                 baseOffset);
-        ByteBuffer target = entries.reserve();
-        int at = entries.reservedAt();
-        target.putInt(at + RELATIVE_OFFSET_AT, (int) relativeOffset);
-        target.putInt(at + POSITION_AT, position);
-        entries.publish();
+        entries.append(relativeOffset, position);
+    }
+
+    /** Whether the entries on the heap are due to be written. If that fails, it is due again after as many more. */
+    boolean isFlushDue() {
+        int unflushed = entries.unflushedCount();
+        return unflushed > 0 && unflushed % IndexEntries.FLUSH_COUNT == 0;
     }
 
     boolean isFull() throws IOException {
-        return entries.view().count() >= maxCount;
+        return entries.count() >= maxCount;
     }
 
     int entryCount() throws IOException {
-        return entries.view().count();
+        return entries.count();
     }
 
     /** Offset of the last entry, or the base offset. */
     long lastOffset() throws IOException {
-        IndexEntries.View view = entries.view();
-        return view.count() == 0 ? baseOffset : baseOffset + relativeOffset(view, view.count() - 1);
+        return baseOffset + entries.lastKey(0);
     }
 
     /** Position of the last entry at or below {@code offset}, or 0. Any thread. */
     int lookup(long offset) throws IOException {
-        IndexEntries.View view = entries.view();
-        int index = countBelow(view, offset + 1) - 1;
-        return index < 0 ? 0 : position(view, index);
+        IndexEntries.Entry floor =
+                entries.search(IndexEntries.Field.KEY, offset - baseOffset).last();
+        return floor == null ? 0 : floor.value();
     }
 
     /** Offset of the first entry that points at or behind {@code position}; empty where there is none. Any thread. */
     OptionalLong offsetAtOrBehind(int position) throws IOException {
-        IndexEntries.View view = entries.view();
-        int index = view.countBelow(POSITION_AT, position);
-        return index == view.count() ? OptionalLong.empty() : OptionalLong.of(baseOffset + relativeOffset(view, index));
-    }
-
-    /** Number of entries below {@code offsetExclusive}. */
-    private int countBelow(IndexEntries.View view, long offsetExclusive) {
-        return view.countBelow(RELATIVE_OFFSET_AT, offsetExclusive - baseOffset);
+        IndexEntries.Entry ceiling =
+                entries.search(IndexEntries.Field.VALUE, position - 1L).next();
+        return ceiling == null ? OptionalLong.empty() : OptionalLong.of(baseOffset + ceiling.key());
     }
 
     /** Active only: drops entries at and behind {@code offsetExclusive}. */
     void truncateTo(long offsetExclusive) throws IOException {
-        entries.truncateToCount(countBelow(entries.view(), offsetExclusive));
+        entries.truncateAbove(IndexEntries.Field.KEY, offsetExclusive - 1 - baseOffset);
     }
 
     /** Writes new entries to the file, which exists afterwards; does not wait for the disk. */

@@ -1,34 +1,29 @@
 package io.millrace.storage.segment;
 
 import io.millrace.common.Invariants;
+import io.millrace.storage.file.CachedFile;
 import io.millrace.storage.file.FileOpener;
+import io.millrace.storage.file.OpenFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The records file of one segment: its name, its one channel and how many of its bytes count.
  *
  * <p>Written by the partition's owner at a position the owner tracks, so that a failed or half write is never part of
- * the log. Read by any thread that holds a reference: the channel opens at the first use and closes when the owner and
- * the last reader have let go, never before. Invariant: bytes before {@link #sizeBytes} do not change, except by
- * {@link #truncateTo}.
+ * the log. Read by any thread that holds a reference, even after the file is deleted. The file is open only while {@link OpenFiles}
+ * allows it. Invariant: bytes before {@link #sizeBytes} do not change, except by {@link #truncateTo}.
  */
 public final class SegmentFile {
-    private final FileOpener opener;
-    private final AtomicReference<@Nullable FileChannel> openChannel = new AtomicReference<>();
+    private final CachedFile file;
+
     /** One for the owner and one for each reader; 0 for good once all are gone. */
     private final AtomicInteger references = new AtomicInteger(1);
-    /** Written by the owner, read when a reader opens the channel. */
-    private volatile Path path;
     /** Bytes that belong to the log; written by the owner. */
     private volatile int sizeBytes;
     /** Whether the file may hold bytes behind {@link #sizeBytes} that are not to be written over. */
@@ -37,19 +32,32 @@ public final class SegmentFile {
     /** Zeros behind {@link #sizeBytes}; written by the owner. */
     private @Nullable PreparedSpace space;
 
-    public SegmentFile(FileOpener opener, Path path, int sizeBytes) {
-        this.opener = opener;
-        this.path = path;
+    public SegmentFile(OpenFiles files, Path path, int sizeBytes) {
+        this.file = new CachedFile(files, path);
         this.sizeBytes = sizeBytes;
+    }
+
+    /** A file that stays open from its first use until it is released. */
+    public SegmentFile(FileOpener opener, Path path, int sizeBytes) {
+        this(OpenFiles.unlimited(opener), path, sizeBytes);
     }
 
     /** How this file and those beside it are opened. */
     public FileOpener opener() {
-        return opener;
+        return file.opener();
     }
 
     public Path path() {
-        return path;
+        return file.path();
+    }
+
+    /** Whether a read can start without opening the file. */
+    public boolean isOpen() {
+        return file.isOpen();
+    }
+
+    CachedFile cached() {
+        return file;
     }
 
     public int sizeBytes() {
@@ -58,12 +66,7 @@ public final class SegmentFile {
 
     /** Opens the file empty, creating it where it is missing, so that later writes need no further name. */
     public void create() throws IOException {
-        openChannel.set(opener.open(
-                path,
-                StandardOpenOption.CREATE,
-                StandardOpenOption.TRUNCATE_EXISTING, // A failed roll may have left one.
-                StandardOpenOption.READ,
-                StandardOpenOption.WRITE));
+        file.create(); // A failed roll may have left one.
     }
 
     /**
@@ -88,27 +91,19 @@ public final class SegmentFile {
         int left = references.decrementAndGet();
         Invariants.check(left >= 0, "released more often than retained: %d", left);
         if (left == 0) {
-            FileChannel channel = openChannel.getAndSet(null);
-            if (channel != null) {
-                channel.close();
-            }
+            file.close();
         }
     }
 
-    /** The channel, opened on first use; only for the owner and holders of a reference. */
-    public FileChannel channel() throws IOException {
-        while (true) {
-            FileChannel current = openChannel.get();
-            // Interrupting a thread inside a channel closes it for all: open it again rather than lose the segment.
-            if (current != null && current.isOpen()) {
-                return current;
-            }
-            FileChannel opened = opener.open(path, StandardOpenOption.READ, StandardOpenOption.WRITE);
-            if (openChannel.compareAndSet(current, opened)) {
-                return opened;
-            }
-            opened.close();
-        }
+    /** Gives up the file's name before it is deleted or reused. Readers that hold a reference can continue. Owner. */
+    void detach() {
+        closeSpace();
+        file.detach(references.get() > 1);
+    }
+
+    /** Waits until the file is on disk; see {@link FileChannel#force}. */
+    public void force(boolean withMetadata) throws IOException {
+        file.force(withMetadata);
     }
 
     /**
@@ -119,14 +114,22 @@ public final class SegmentFile {
         if (tailIsForeign) {
             cutTail();
         }
-        FileChannel channel = channel();
-        if (space != null) {
-            space.write(channel, bytes, sizeBytes);
-            return;
+        FileChannel channel = file.pin();
+        try {
+            if (space != null) {
+                space.write(channel, bytes, sizeBytes);
+            } else {
+                writeFully(channel, bytes, sizeBytes);
+            }
+        } finally {
+            file.unpinWritten();
         }
-        long position = sizeBytes;
+    }
+
+    private static void writeFully(FileChannel channel, ByteBuffer bytes, long position) throws IOException {
+        long next = position;
         while (bytes.hasRemaining()) {
-            position += channel.write(bytes, position);
+            next += channel.write(bytes, next);
         }
     }
 
@@ -147,9 +150,13 @@ public final class SegmentFile {
 
     private void cutTail() throws IOException {
         closeSpace();
-        FileChannel channel = channel();
-        if (channel.size() > sizeBytes) {
-            channel.truncate(sizeBytes);
+        FileChannel channel = file.pin();
+        try {
+            if (channel.size() > sizeBytes) {
+                channel.truncate(sizeBytes);
+            }
+        } finally {
+            file.unpinWritten();
         }
         tailIsForeign = false;
     }
@@ -158,7 +165,12 @@ public final class SegmentFile {
     public void truncateTo(int position) throws IOException {
         Invariants.check(position <= sizeBytes, "position=%d size=%d", position, sizeBytes);
         closeSpace();
-        channel().truncate(position);
+        FileChannel channel = file.pin();
+        try {
+            channel.truncate(position);
+        } finally {
+            file.unpinWritten();
+        }
         sizeBytes = position;
         tailIsForeign = false;
     }
@@ -181,7 +193,7 @@ public final class SegmentFile {
     public void trimForGood() throws IOException {
         if (trim()) {
             tailIsForeign = true; // If this fails the next one tries again.
-            channel().force(false);
+            force(false);
             tailIsForeign = false;
         }
     }
@@ -201,7 +213,7 @@ public final class SegmentFile {
         return () -> {
             if (retain()) {
                 try {
-                    present.extendTo(target, opener, path);
+                    present.extendTo(target, opener(), path());
                 } finally {
                     release();
                 }
@@ -226,10 +238,9 @@ public final class SegmentFile {
 
     /** Reads into {@code destination} until it is full or the file ends. */
     public void readFully(ByteBuffer destination, long position) throws IOException {
-        FileChannel channel = channel();
         long next = position;
         while (destination.hasRemaining()) {
-            int count = channel.read(destination, next);
+            int count = read(destination, next);
             if (count < 0) {
                 return;
             }
@@ -237,12 +248,33 @@ public final class SegmentFile {
         }
     }
 
+    /** As {@link FileChannel#read(ByteBuffer, long)}. */
+    int read(ByteBuffer destination, long position) throws IOException {
+        FileChannel channel = file.pin();
+        try {
+            return channel.read(destination, position);
+        } finally {
+            file.unpin();
+        }
+    }
+
+    /** As {@link FileChannel#transferTo}. */
+    public long transferTo(long position, long count, FileChannel target) throws IOException {
+        FileChannel channel = file.pin();
+        try {
+            return channel.transferTo(position, count, target);
+        } finally {
+            file.unpin();
+        }
+    }
+
     /** Writes back what was already written to {@code position}; for a disk that lost it after a failed force. */
     public void rewrite(ByteBuffer bytes, long position) throws IOException {
-        FileChannel channel = channel();
-        long next = position;
-        while (bytes.hasRemaining()) {
-            next += channel.write(bytes, next);
+        FileChannel channel = file.pin();
+        try {
+            writeFully(channel, bytes, position);
+        } finally {
+            file.unpinWritten();
         }
     }
 
@@ -251,12 +283,16 @@ public final class SegmentFile {
         try {
             renameTo(target);
         } catch (NoSuchFileException gone) {
-            path = target;
+            file.movedTo(target);
         }
     }
 
     void renameTo(Path target) throws IOException {
-        Files.move(path, target, StandardCopyOption.ATOMIC_MOVE);
-        path = target;
+        file.renameTo(target);
+    }
+
+    /** Follows the file's directory, which was renamed. Owner. */
+    public void movedTo(Path directory) {
+        file.movedTo(directory.resolve(path().getFileName()));
     }
 }

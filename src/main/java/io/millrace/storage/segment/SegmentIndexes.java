@@ -149,6 +149,14 @@ public final class SegmentIndexes {
     void append(long lastOffset, int position, long maxTimestampMs, long offsetOfMaxTimestamp) throws IOException {
         offsets.append(lastOffset, position);
         times.maybeAppend(maxTimestampMs, offsetOfMaxTimestamp);
+        if (offsets.isFlushDue()) {
+            try {
+                persist();
+            } catch (IOException stillOnHeap) {
+                // segment.index.bytes bounds the entries, and the next flush of the log reports a lasting fault.
+                LOG.debug("Could not write {} now", offsets.file(), stillOnHeap);
+            }
+        }
     }
 
     boolean full() throws IOException {
@@ -194,8 +202,8 @@ public final class SegmentIndexes {
 
     /** Writes new entries to the files without waiting for the disk. */
     void persist() throws IOException {
+        times.flush(); // First: recovery assumes that the time index covers what the offset index covers.
         offsets.flush();
-        times.flush();
     }
 
     void seal(long maxTimestampMs, long offsetOfMaxTimestamp) throws IOException {

@@ -3,9 +3,9 @@ package io.millrace.storage.segment;
 import io.millrace.common.Invariants;
 import io.millrace.record.RecordBatch;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sparse index of a segment: timestamp to offset. Entry: timestamp 8, relative offset 4. An entry (t, o) says that no
@@ -13,12 +13,13 @@ import java.util.Optional;
  *
  * <p>Changed by the partition's owner; {@link #lookup} is for any thread, because entries are published as immutable
  * snapshots. The file has no checksum: a looked-up entry is a hint where to start scanning.
- * An index is <em>active</em> (entries in memory until flushed, never preallocated) or <em>sealed</em> (nothing in memory
- * until the first lookup maps the file for reading).
+ * An index is <em>active</em> (appendable, never preallocated) or <em>sealed</em> (its file is checked by the first lookup).
  */
 public final class TimeIndex {
-    private static final int ENTRY_BYTES = 12;
-    private static final int RELATIVE_OFFSET_AT = 8;
+    private static final IndexEntries.Layout LAYOUT = new IndexEntries.Layout(
+            Long.BYTES,
+            (previousMs, previousOffset, timestampMs, offset) ->
+                    timestampMs > previousMs && offset >= Math.max(previousOffset, 0));
 
     /** No record up to {@code offset} is younger than {@code timestampMs}. */
     public record Entry(long timestampMs, long offset) {}
@@ -30,36 +31,23 @@ public final class TimeIndex {
     private TimeIndex(IndexEntries entries, long baseOffset, int maxBytes) {
         this.entries = entries;
         this.baseOffset = baseOffset;
-        this.maxCount = Math.max(maxBytes / ENTRY_BYTES, 2);
+        this.maxCount = Math.max(maxBytes / LAYOUT.entryBytes(), 2);
     }
 
     /** An empty active index; the file is made by the first {@link #flush}. */
     static TimeIndex create(Path file, long baseOffset, int maxBytes) {
-        return new TimeIndex(IndexEntries.create(file, ENTRY_BYTES, TimeIndex::rises), baseOffset, maxBytes);
+        return new TimeIndex(IndexEntries.create(file, LAYOUT), baseOffset, maxBytes);
     }
 
     /** A sealed index over an existing file, of which nothing is read yet. */
     static TimeIndex open(Path file, long baseOffset, int maxBytes) {
-        return new TimeIndex(IndexEntries.open(file, ENTRY_BYTES, TimeIndex::rises), baseOffset, maxBytes);
+        return new TimeIndex(IndexEntries.open(file, LAYOUT), baseOffset, maxBytes);
     }
 
-    private static boolean rises(IndexEntries.View view, int index) {
-        return timestampMs(view, index) > (index == 0 ? -1 : timestampMs(view, index - 1))
-                && relativeOffset(view, index) >= (index == 0 ? 0 : relativeOffset(view, index - 1));
-    }
-
-    private static long timestampMs(IndexEntries.View view, int index) {
-        return view.longAt(index, 0);
-    }
-
-    private static int relativeOffset(IndexEntries.View view, int index) {
-        return view.intAt(index, RELATIVE_OFFSET_AT);
-    }
-
-    private Entry entry(IndexEntries.View view, int index) {
-        return index < 0
+    private Entry entry(IndexEntries.@Nullable Entry found) {
+        return found == null
                 ? new Entry(RecordBatch.NO_TIMESTAMP, baseOffset)
-                : new Entry(timestampMs(view, index), baseOffset + relativeOffset(view, index));
+                : new Entry(found.key(), baseOffset + found.value());
     }
 
     /** Reads the file and says why it cannot be trusted (missing, cut, not rising); then the caller rebuilds it. */
@@ -84,63 +72,40 @@ public final class TimeIndex {
 
     /** Active only: adds the entry unless its timestamp is not above the last one (then nothing new is known). */
     void maybeAppend(long timestampMs, long offset) throws IOException {
-        IndexEntries.View view = entries.view();
-        int last = view.count() - 1;
-        if (timestampMs <= (last < 0 ? RecordBatch.NO_TIMESTAMP : timestampMs(view, last))) {
+        if (timestampMs <= entries.lastKey(RecordBatch.NO_TIMESTAMP)) {
             return;
         }
         long relativeOffset = offset - baseOffset;
         Invariants.check(
-                relativeOffset >= (last < 0 ? 0 : relativeOffset(view, last)) && relativeOffset <= Integer.MAX_VALUE,
+                offset >= lastEntry().offset() && relativeOffset <= Integer.MAX_VALUE,
                 "offset %d is below the last entry, or does not fit a segment that begins at %d",
                 offset,
                 baseOffset);
-        ByteBuffer target = entries.reserve();
-        int at = entries.reservedAt();
-        target.putLong(at, timestampMs);
-        target.putInt(at + RELATIVE_OFFSET_AT, (int) relativeOffset);
-        entries.publish();
+        entries.append(timestampMs, (int) relativeOffset);
     }
 
     /** One entry is always left for the one that a roll writes. */
     boolean isFull() throws IOException {
-        return entries.view().count() >= maxCount - 1;
+        return entries.count() >= maxCount - 1;
     }
 
     int entryCount() throws IOException {
-        return entries.view().count();
+        return entries.count();
     }
 
     /** The last entry, or (-1, base offset). */
     Entry lastEntry() throws IOException {
-        IndexEntries.View view = entries.view();
-        return entry(view, view.count() - 1);
+        return entry(entries.last());
     }
 
     /** The last entry at or below {@code timestampMs}, or (-1, base offset). Any thread. */
     Entry lookup(long timestampMs) throws IOException {
-        IndexEntries.View view = entries.view();
-        int low = 0;
-        int high = view.count();
-        while (low < high) {
-            int middle = (low + high) >>> 1;
-            if (timestampMs(view, middle) <= timestampMs) {
-                low = middle + 1;
-            } else {
-                high = middle;
-            }
-        }
-        return entry(view, low - 1);
+        return entry(entries.search(IndexEntries.Field.KEY, timestampMs).last());
     }
 
     /** Active only: drops entries at and behind {@code offsetExclusive}. */
     void truncateTo(long offsetExclusive) throws IOException {
-        IndexEntries.View view = entries.view();
-        int count = view.count();
-        while (count > 0 && baseOffset + relativeOffset(view, count - 1) >= offsetExclusive) {
-            count--;
-        }
-        entries.truncateToCount(count);
+        entries.truncateAbove(IndexEntries.Field.VALUE, offsetExclusive - 1 - baseOffset);
     }
 
     /** Writes new entries to the file, which exists afterwards; does not wait for the disk. */

@@ -51,4 +51,21 @@ class StorageHealthTest {
         assertThat(said.get(0)).contains("could not write");
         assertThat(said.get(1)).contains("writes work again");
     }
+
+    @Test
+    void doesNotBlameTheDiskForTheOpenFileLimit(@TempDir Path directory) throws IOException {
+        try (LogManager logs = LogManager.open(
+                BrokerConfig.defaults().with("log.dirs", directory.toString()),
+                topic -> TopicConfig.defaults(),
+                SystemClock.INSTANCE)) {
+            StorageHealth health = new StorageHealth(
+                    logs.create(new TopicPartition("orders", 0), new TopicId(1, 2), TopicConfig.defaults()));
+
+            String message = health.writeFailed(new IOException("0.log: Too many open files"))
+                    .message();
+
+            assertThat(message).contains("ulimit -n").doesNotContain("repair");
+            assertThat(health.failing().orElseThrow()).contains("ulimit -n").doesNotContain("the disk");
+        }
+    }
 }

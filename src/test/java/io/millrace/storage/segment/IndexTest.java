@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Test;
@@ -60,6 +61,9 @@ class IndexTest {
                     position += 1 + random.nextInt(50);
                     index.append(offset, position);
                     twin.put(offset, position);
+                    if (index.isFlushDue() && random.nextInt(4) > 0) {
+                        index.flush();
+                    }
                 }
             }
             if (step % 10 == 0) {
@@ -91,6 +95,9 @@ class IndexTest {
                 offset += random.nextInt(50);
                 long entryMs = timestampMs - 50 + random.nextInt(100);
                 index.maybeAppend(entryMs, offset);
+                if (random.nextInt(100) == 0) {
+                    index.flush();
+                }
                 if (twin.isEmpty() || entryMs > twin.lastKey()) {
                     twin.put(entryMs, offset);
                     timestampMs = entryMs;
@@ -211,27 +218,45 @@ class IndexTest {
     }
 
     @Test
-    void readersKeepWhatTheySawWhenTheOwnerTruncates() throws IOException {
+    void lookupsSeeTheEntriesOfOneMomentWhileTheOwnerTruncates() throws Exception {
         OffsetIndex index = OffsetIndex.create(file, BASE, MAX_BYTES);
-        IndexEntries entries = IndexEntries.create(directory.resolve("x.index"), 8, (view, at) -> true);
-        for (int entry = 1; entry <= 10_000; entry++) {
+        appendFlushing(index, 1, 1_000);
+        FutureTask<Void> owner = new FutureTask<>(() -> {
+            for (int round = 0; round < 100; round++) {
+                index.truncateTo(BASE + 101);
+                appendFlushing(index, 101, 1_000);
+            }
+            return null;
+        });
+
+        new Thread(owner).start();
+
+        do {
+            assertThat(index.lookup(BASE + 50)).isEqualTo(50);
+            assertThat(index.lookup(BASE + 500)).isBetween(100, 500);
+        } while (!owner.isDone());
+        owner.get();
+        assertThat(index.lookup(BASE + 500)).isEqualTo(500);
+    }
+
+    private static void appendFlushing(OffsetIndex index, int first, int last) throws IOException {
+        for (int entry = first; entry <= last; entry++) {
             index.append(BASE + entry, entry);
-            entries.reserve().putLong(entries.reservedAt(), entry);
-            entries.publish();
+            if (index.isFlushDue()) {
+                index.flush();
+            }
         }
-        IndexEntries.View before = entries.view();
+    }
 
-        entries.truncateToCount(100);
-        for (int entry = 0; entry < 10_000; entry++) {
-            entries.reserve().putLong(entries.reservedAt(), -1);
-            entries.publish();
-        }
-        entries.flush();
+    @Test
+    void doesNotReadAnotherIndexThatTookItsName() throws IOException {
+        OffsetIndex index = OffsetIndex.create(file, BASE, MAX_BYTES);
+        appendFlushing(index, 1, 1_000);
 
-        for (int entry = 0; entry < 10_000; entry++) {
-            assertThat(before.longAt(entry, 0)).isEqualTo(entry + 1);
-        }
-        assertThat(index.lookup(BASE + 5_000)).isEqualTo(5_000);
+        index.deleteIfExists();
+        written(1_000);
+
+        assertThat(index.lookup(BASE + 500)).isZero();
     }
 
     @Test
