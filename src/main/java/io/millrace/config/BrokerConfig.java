@@ -1,15 +1,18 @@
 package io.millrace.config;
 
+import io.millrace.common.memory.HeapUse;
 import io.millrace.config.key.AccessKeys;
 import io.millrace.config.key.ConfigKey;
 import io.millrace.config.key.ConfigTable;
 import io.millrace.config.key.NodeKeys;
 import io.millrace.config.key.PortKeys;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -278,6 +281,13 @@ public final class BrokerConfig {
     /** The nodes of this one's cluster, and the ways between them. */
     public ClusterConfig cluster() {
         return ClusterConfig.of(values, new PortConfig(this, "cluster.tls."));
+    }
+
+    /** The heap limits that are set explicitly, in bytes. */
+    public Map<HeapUse, Long> heapLimits() {
+        return Arrays.stream(HeapUse.values())
+                .filter(use -> values.number(use.setting()) >= 0)
+                .collect(Collectors.toMap(use -> use, use -> values.number(use.setting())));
     }
 
     /** What connections of clients may take. */

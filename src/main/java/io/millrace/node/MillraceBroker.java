@@ -8,6 +8,7 @@ import io.millrace.cluster.UndecidedCommit;
 import io.millrace.cluster.hazelcast.HazelcastNode;
 import io.millrace.cluster.journal.NewerVersionException;
 import io.millrace.common.Clock;
+import io.millrace.common.memory.HeapBudget;
 import io.millrace.config.BrokerConfig;
 import io.millrace.http.RouteTable;
 import io.millrace.logging.LogFormat;
@@ -52,6 +53,7 @@ public final class MillraceBroker implements RunningNode {
     private Optional<NewLogin> newLogin = Optional.empty();
     private final Promise<String> restartWanted = Promise.promise();
     private final Telemetry telemetry = new Telemetry();
+    private final HeapBudget heap;
     private final AuditTrail trail;
     private final PortSecurity security;
     private final HttpApi http;
@@ -59,6 +61,7 @@ public final class MillraceBroker implements RunningNode {
     private MillraceBroker(BrokerConfig config, Clock clock) throws IOException {
         this.config = config;
         this.clock = clock;
+        this.heap = new HeapBudget(Runtime.getRuntime().maxMemory(), config.heapLimits());
         this.trail = new AuditTrail(config.audit(), config.nodeId(), BuildVersion.text(), clock);
         this.security = new PortSecurity(config, clock);
         this.http = new HttpApi(config, security, clock, random);
@@ -157,7 +160,7 @@ public final class MillraceBroker implements RunningNode {
      * note, the last one first; coordinators, replication and reads note theirs behind the metadata, to end before it.
      */
     private void start(Foundation base) throws IOException {
-        NodeBasis node = new NodeBasis(config, clock, random, steps, base);
+        NodeBasis node = new NodeBasis(config, clock, random, steps, base, heap);
         NodeMetadata metadata = new NodeMetadata(node);
         OpenPartitions open = OpenPartitions.none(base.vertx());
         Optional<ClusterMember> member = base.cluster().map(part -> new ClusterMember(node, metadata, open, part));

@@ -1,6 +1,7 @@
 package io.millrace.node;
 
 import io.millrace.common.Clock;
+import io.millrace.common.memory.HeapBudget;
 import io.millrace.config.BrokerConfig;
 import io.vertx.core.Vertx;
 import java.util.random.RandomGenerator;
@@ -10,8 +11,15 @@ import java.util.random.RandomGenerator;
  *
  * @param config what the node was started with
  * @param steps where a part notes how it is stopped
+ * @param heap limits the state that clients create
  */
-record NodeBasis(BrokerConfig config, Clock clock, RandomGenerator random, StartSteps steps, Foundation foundation) {
+record NodeBasis(
+        BrokerConfig config,
+        Clock clock,
+        RandomGenerator random,
+        StartSteps steps,
+        Foundation foundation,
+        HeapBudget heap) {
     Vertx vertx() {
         return foundation.vertx();
     }

@@ -6,6 +6,7 @@ import java.util.Locale;
 public final class Amounts {
     private static final long[] SIZES_MS = {86_400_000, 3_600_000, 60_000, 1_000};
     private static final String[] UNITS = {"day", "h", "min", "s"};
+    private static final String[] BYTE_UNITS = {"B", "KB", "MB", "GB", "TB"};
 
     private Amounts() {}
 
@@ -21,6 +22,17 @@ public final class Amounts {
     /** For nouns that want more than an s: {@code 2 copies}. */
     public static String count(long count, String one, String many) {
         return count(count) + " " + (count == 1 ? one : many);
+    }
+
+    /** For example {@code 900 B}, {@code 12 KB}, {@code 1.5 GB}, in units of 1,024. */
+    public static String bytes(long bytes) {
+        double value = bytes;
+        int unit = 0;
+        while (value >= 1_024 && unit < BYTE_UNITS.length - 1) {
+            value /= 1_024;
+            unit++;
+        }
+        return String.format(Locale.ROOT, unit > 0 && value < 10 ? "%.1f %s" : "%,.0f %s", value, BYTE_UNITS[unit]);
     }
 
     /** The largest unit, and the next one while there are fewer than ten of it. */

@@ -26,6 +26,7 @@ public final class ConfigTable {
     public static final ConfigTable BROKER = new ConfigTable(
             NodeKeys.all(),
             SocketKeys.all(),
+            HeapKeys.all(),
             TlsKeys.all(),
             LoginKeys.all(),
             TokenKeys.all(),

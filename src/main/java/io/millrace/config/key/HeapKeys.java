@@ -1,0 +1,26 @@
+package io.millrace.config.key;
+
+import static io.millrace.config.key.ConfigKey.broker;
+import static io.millrace.config.key.ConfigType.LONG;
+import static io.millrace.config.key.ValueRule.atLeast;
+
+import io.millrace.common.memory.HeapUse;
+import java.util.Arrays;
+import java.util.List;
+
+/** Definitions of the keys that limit the heap used by each kind of client state. */
+final class HeapKeys {
+    private HeapKeys() {}
+
+    static List<ConfigKey> all() {
+        return Arrays.stream(HeapUse.values())
+                .map(use -> broker(
+                        use.setting(),
+                        LONG,
+                        "-1",
+                        atLeast(-1),
+                        "Maximum heap for %s on this broker; -1: %d %% of the heap."
+                                .formatted(use.description(), use.defaultPercent())))
+                .toList();
+    }
+}
