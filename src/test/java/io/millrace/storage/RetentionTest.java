@@ -7,10 +7,12 @@ import io.millrace.common.UnreadRecords;
 import io.millrace.config.BrokerConfig;
 import io.millrace.config.TopicConfig;
 import io.millrace.record.RecordSlice;
+import io.millrace.storage.segment.LogSegment;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -100,6 +102,28 @@ class RetentionTest {
 
         assertThat(nothingCopied).isZero();
         assertThat(halfCopied).isEqualTo(2);
+        assertThat(fixture.log().logStartOffset()).isEqualTo(90);
+    }
+
+    @Test
+    void aFutureTimestampDoesNotHoldUploadedSegmentsOnTheDisk() throws IOException {
+        TopicConfig tiered = TIERED.with("remote.storage.enable", "true")
+                .with("local.retention.ms", "1000")
+                .with("remote.copy.lag.ms", "1000");
+        // The records are from a clock that is a year ahead of the node.
+        fixture.clock.advanceMs(-365 * 86_400_000L);
+        for (LogSegment segment : fixture.log().parts().state().segments().list()) {
+            Files.setLastModifiedTime(segment.records().path(), FileTime.fromMillis(fixture.clock.nowMs() - 5_000));
+        }
+
+        fixture.config(SMALL.with("retention.ms", "1000"));
+        int withoutTiering = fixture.log().applyRetention(200);
+        fixture.config(tiered);
+        long dueEnd = fixture.log().copyDueEnd(fixture.clock.nowMs());
+        fixture.log().applyRetention(200, 100);
+
+        assertThat(withoutTiering).isZero();
+        assertThat(dueEnd).isEqualTo(180);
         assertThat(fixture.log().logStartOffset()).isEqualTo(90);
     }
 

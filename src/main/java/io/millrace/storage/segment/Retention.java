@@ -2,6 +2,7 @@ package io.millrace.storage.segment;
 
 import io.millrace.config.TopicConfig;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.List;
 
 /**
@@ -58,7 +59,7 @@ public final class Retention {
                 .sum();
         for (LogSegment segment : segments.subList(0, segments.size() - 1)) {
             behindBytes -= segment.records().sizeBytes();
-            boolean old = afterMs >= 0 && nowMs - segment.largestTimestampMs() >= afterMs;
+            boolean old = afterMs >= 0 && nowMs - newestMs(segment, config) >= afterMs;
             boolean far = afterBytes >= 0 && behindBytes >= afterBytes;
             if (!old && !far) {
                 return segment.baseOffset();
@@ -70,6 +71,19 @@ public final class Retention {
     /** Whether a segment is over the age at which it goes from the disk. */
     public static boolean isOld(LogSegment segment, TopicConfig config, long nowMs) throws IOException {
         long keptMs = config.tier().localRetentionMs(config);
-        return config.cleanupDelete() && keptMs >= 0 && nowMs - segment.largestTimestampMs() > keptMs;
+        return config.cleanupDelete() && keptMs >= 0 && nowMs - newestMs(segment, config) > keptMs;
+    }
+
+    /**
+     * The time that a segment's age is counted from. Where tiered storage keeps the records, that is its last write at the latest, so that a
+     * record with a future timestamp does not hold this segment and all later ones on the disk.
+     */
+    private static long newestMs(LogSegment segment, TopicConfig config) throws IOException {
+        long largestMs = segment.largestTimestampMs();
+        return config.tier().enabled() && !config.tier().copyDisabled()
+                ? Math.min(
+                        largestMs,
+                        Files.getLastModifiedTime(segment.records().path()).toMillis())
+                : largestMs;
     }
 }
