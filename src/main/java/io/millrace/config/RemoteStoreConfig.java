@@ -21,6 +21,8 @@ import java.util.regex.Pattern;
  * @param copyBytesPerSecond of all uploads of the node
  * @param fetchBytesPerSecond of all records that it reads there
  * @param pricePerGbMonth of keeping objects, in any currency
+ * @param pricePer1000Writes of PUT, POST and LIST requests
+ * @param pricePer1000Reads of GET requests
  * @param cacheBytes on the disk, for what was read from the store
  */
 public record RemoteStoreConfig(
@@ -43,8 +45,11 @@ public record RemoteStoreConfig(
         long copyBytesPerSecond,
         long fetchBytesPerSecond,
         double pricePerGbMonth,
+        double pricePer1000Writes,
+        double pricePer1000Reads,
         long cacheBytes) {
     private static final String ENABLE = "remote.log.storage.system.enable";
+    private static final Pattern HOST_LABEL = Pattern.compile("[a-z0-9-]+");
     private static final Pattern NOT_A_FOLDER = Pattern.compile("(^|/)\\.{0,2}/|[\\\\\\p{Cntrl}]");
 
     static Optional<RemoteStoreConfig> of(ConfigValues values) {
@@ -53,12 +58,15 @@ public record RemoteStoreConfig(
         }
         String region = values.text("remote.store.region").orElse("us-east-1").trim();
         Optional<String> endpoint = given(values, "remote.store.endpoint");
-        Optional<Boolean> pathStyle = values.optionalFlag("remote.store.path.style");
+        String bucket = given(values, "remote.store.bucket").orElseThrow();
+        // The wildcard certificate of AWS covers one label of a host name, so it never covers a bucket with dots.
+        boolean pathStyle = (endpoint.isEmpty() && !HOST_LABEL.matcher(bucket).matches())
+                || values.optionalFlag("remote.store.path.style").orElse(endpoint.isPresent());
         return Optional.of(new RemoteStoreConfig(
                 URI.create(endpoint.orElse("https://s3." + region + ".amazonaws.com")),
                 region,
-                given(values, "remote.store.bucket").orElseThrow(),
-                pathStyle.orElse(endpoint.isPresent()),
+                bucket,
+                pathStyle,
                 prefix(given(values, "remote.store.prefix").orElse("")),
                 given(values, "remote.store.access.key"),
                 values.secret("remote.store.secret.key"),
@@ -74,6 +82,8 @@ public record RemoteStoreConfig(
                 values.number("remote.log.manager.copy.max.bytes.per.second"),
                 values.number("remote.log.manager.fetch.max.bytes.per.second"),
                 values.decimal("remote.store.price.gb.month"),
+                values.decimal("remote.store.price.1000.writes"),
+                values.decimal("remote.store.price.1000.reads"),
                 values.number("remote.cache.bytes")));
     }
 

@@ -48,6 +48,19 @@ class TierSettingsTest {
     }
 
     @Test
+    void addressesABucketWithDotsByPathAtAws() {
+        BrokerConfig dotted = BROKER.with("remote.store.bucket", "records.example.com");
+
+        assertThat(BROKER.remoteStore().orElseThrow().pathStyle()).isFalse();
+        assertThat(dotted.remoteStore().orElseThrow().pathStyle()).isTrue();
+        assertThat(dotted.with("rsm.config.storage.s3.path.style.access.enabled", "false")
+                        .remoteStore()
+                        .orElseThrow()
+                        .pathStyle())
+                .isTrue();
+    }
+
+    @Test
     void disksKeepEverythingWhereNothingIsCopied() {
         assertThat(complaint("remote.log.copy.disable", "true", "local.retention.ms", "1000"))
                 .hasValueSatisfying(sentence -> assertThat(sentence).contains("no more is copied"));

@@ -69,7 +69,9 @@ public final class MemoryStore implements AutoCloseable {
         switch (request.method().name()) {
             case "PUT" -> {
                 objects.put(key, body);
-                request.response().end();
+                request.response()
+                        .putHeader("etag", "\"" + body.length() + "\"")
+                        .end();
             }
             case "DELETE" -> {
                 objects.remove(key);

@@ -56,7 +56,7 @@ final class RemoteKeys {
                                 "true",
                                 any(),
                                 "Whether the bucket is part of the path and not of the host's name. Not set: true where"
-                                        + " remote.store.endpoint is.")
+                                        + " remote.store.endpoint is. Always true at AWS for a bucket name with dots.")
                         .unset()
                         .fallsBackTo(PLUGIN + "s3.path.style.access.enabled"),
                 broker(
@@ -161,6 +161,20 @@ final class RemoteKeys {
                                 between(0, 1_000_000),
                                 "What the store takes for keeping a GiB for a month, to show what topics cost; the default is in"
                                         + " dollars, at AWS.")
+                        .dynamic(),
+                broker(
+                                "remote.store.price.1000.writes",
+                                DOUBLE,
+                                "0.005",
+                                between(0, 1_000_000),
+                                "Price of 1,000 PUT, POST or LIST requests, to show the request cost; the default is in dollars, at AWS.")
+                        .dynamic(),
+                broker(
+                                "remote.store.price.1000.reads",
+                                DOUBLE,
+                                "0.0004",
+                                between(0, 1_000_000),
+                                "Price of 1,000 GET requests, to show the request cost; the default is in dollars, at AWS.")
                         .dynamic(),
                 broker(
                         "remote.delete.delay.ms",

@@ -86,6 +86,16 @@ final class Intake {
         return buffer;
     }
 
+    /** A copy of the first bytes that came, wherever they went. */
+    Buffer head(int maxLength) {
+        int length = Math.min(count, maxLength);
+        return isLent ? Buffer.buffer(length).appendBytes(lent, 0, length) : buffer.getBuffer(0, length);
+    }
+
+    boolean isLent() {
+        return isLent;
+    }
+
     /** Bytes that came. */
     int count() {
         return count;

@@ -11,16 +11,21 @@ import io.vertx.core.http.HttpMethod;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
 /**
  * A bucket: objects are written whole, read in ranges, listed and deleted. What only holds a store up is tried again for some seconds; a
  * failure is a {@link StoreFailure} with a sentence. A write that failed may be done all the same, now or later.
  *
- * <p>Thread-safe because it keeps nothing but that it is closed. Futures complete on the caller's context.
+ * <p>A response is a success only if it passes {@link ResponseCheck}.
+ *
+ * <p>Thread-safe because it keeps only its request counts and that it is closed. Futures complete on the caller's context.
  */
 public final class ObjectStore {
     private static final int ERROR_BYTES = 64 << 10;
+    private static final int HEAD_BYTES = 4 << 10;
     private static final int LIST_BYTES = 8 << 20;
     private static final long FIRST_PAUSE_MS = 200;
 
@@ -31,6 +36,7 @@ public final class ObjectStore {
     private final StoreSettings settings;
     private final Clock clock;
     private final StoreClient client;
+    private final AtomicReference<RequestCounts> requests = new AtomicReference<>(RequestCounts.NONE);
     private volatile boolean closed;
 
     public ObjectStore(Vertx vertx, StoreSettings settings, Clock clock) {
@@ -59,6 +65,11 @@ public final class ObjectStore {
         return settings.address();
     }
 
+    /** The requests sent so far. */
+    public RequestCounts requests() {
+        return Objects.requireNonNull(requests.get());
+    }
+
     // ---- writing
 
     public Future<Void> put(String key, Buffer bytes) {
@@ -69,7 +80,7 @@ public final class ObjectStore {
     public Future<Void> upload(String key, ObjectBody body) {
         if (body.parts().size() == 1) {
             StoreRequest request = StoreRequest.of(HttpMethod.PUT, key);
-            return send(checked(request, body.parts().get(0)), body).mapEmpty();
+            return send(checked(request, body.parts().get(0)), body).compose(response -> confirm(key, body, response));
         }
         StoreRequest begin = StoreRequest.of(HttpMethod.POST, key).asking("uploads", "");
         if (settings.checksums() == Checksums.CRC32C) {
@@ -81,6 +92,23 @@ public final class ObjectStore {
                     .compose(tags -> finish(key, id, body, tags))
                     .recover(failed -> abort(key, id).transform(tried -> Future.failedFuture(failed)));
         });
+    }
+
+    /** An empty response without an ETag does not show that the object was stored, so its last byte is read back. */
+    private Future<Void> confirm(String key, ObjectBody body, StoreAnswer response) {
+        if (!response.header("etag").isBlank() || body.sizeBytes() == 0) {
+            return Future.succeededFuture();
+        }
+        return read(key, body.sizeBytes() - 1, 1)
+                .<Void>mapEmpty()
+                .recover(failed -> Future.failedFuture(
+                        StoreFailure.ofObject(failed)
+                                ? StoreErrors.unexpected(
+                                        address(),
+                                        StoreRequest.of(HttpMethod.PUT, key),
+                                        response,
+                                        "no ETag, and the object was not stored")
+                                : failed));
     }
 
     private Future<List<String>> sendParts(String key, String id, ObjectBody body) {
@@ -120,14 +148,7 @@ public final class ObjectStore {
         }
         xml.append("</CompleteMultipartUpload>");
         StoreRequest request = StoreRequest.of(HttpMethod.POST, key).asking("uploadId", id);
-        return ask(request, ObjectBody.of(Buffer.buffer(xml.toString()))).compose(answer -> {
-            // S3 begins its answer before it knows how the work ends.
-            String code = XmlFields.of(answer.body()).first("Code");
-            return code.isEmpty()
-                    ? Future.succeededFuture()
-                    : Future.failedFuture(new StoreFailure(
-                            Kind.TEMPORARY, "The store could not put the parts of an upload together: " + code + "."));
-        });
+        return ask(request, ObjectBody.of(Buffer.buffer(xml.toString()))).mapEmpty();
     }
 
     private Future<Void> abort(String key, String id) {
@@ -182,6 +203,10 @@ public final class ObjectStore {
     }
 
     private StoreFailure tooShort(String key, StoreAnswer answer) {
+        if (answer.status() != 206) {
+            return StoreErrors.unexpected(
+                    address(), StoreRequest.of(HttpMethod.GET, key), answer, "content that is not the requested range");
+        }
         return answer.isFramed()
                 ? new StoreFailure(
                         Kind.SPOILT, "The object " + key + " in " + address() + " is shorter than it was written.")
@@ -205,21 +230,35 @@ public final class ObjectStore {
                                 sizeBytes,
                                 fields.all("LastModified").get(index)));
                     }
-                    return new Page(objects, fields.first("NextContinuationToken"), answer.header("date"));
+                    return new Page(objects, next(fields), answer.header("date"));
                 });
     }
 
-    /** What comes between a prefix and the next slash in the keys that have both; of very many the first thousand. */
+    private static String next(XmlFields listing) {
+        return listing.first("IsTruncated").equals("false") ? "" : listing.first("NextContinuationToken");
+    }
+
+    /** What comes between a prefix and the next slash in the keys that have both. */
     public Future<List<String>> folders(String prefix) {
+        return folders(prefix, "", new ArrayList<>());
+    }
+
+    private Future<List<String>> folders(String prefix, String from, List<String> folders) {
         StoreRequest request = StoreRequest.of(HttpMethod.GET, "")
                 .asking("list-type", "2")
                 .asking("prefix", prefix)
                 .asking("delimiter", "/");
-        return ask(request, ObjectBody.of(Buffer.buffer()), ERROR_BYTES, LIST_BYTES)
-                .map(answer -> XmlFields.of(answer.body()).all("Prefix").stream()
-                        .filter(found -> found.length() > prefix.length() && found.endsWith("/"))
-                        .map(found -> found.substring(prefix.length(), found.length() - 1))
-                        .toList());
+        StoreRequest page = from.isEmpty() ? request : request.asking("continuation-token", from);
+        return ask(page, ObjectBody.of(Buffer.buffer()), ERROR_BYTES, LIST_BYTES)
+                .compose(answer -> {
+                    XmlFields fields = XmlFields.of(answer.body());
+                    fields.all("Prefix").stream()
+                            .filter(found -> found.length() > prefix.length() && found.endsWith("/"))
+                            .forEach(found -> folders.add(found.substring(prefix.length(), found.length() - 1)));
+                    return next(fields).isEmpty()
+                            ? Future.succeededFuture(folders)
+                            : folders(prefix, next(fields), folders);
+                });
     }
 
     // ---- deleting
@@ -246,14 +285,28 @@ public final class ObjectStore {
         if (closed) {
             return Future.failedFuture("the node stops");
         }
+        requests.accumulateAndGet(RequestCounts.one(Operation.of(request)), RequestCounts::plus);
         return client.send(request, body, intake)
                 .recover(failed -> Future.failedFuture(
                         failed instanceof UncheckedIOException gone
                                 ? gone
                                 : StoreErrors.silent(address(), request, failed)))
-                .compose(answer -> answer.done()
-                        ? Future.succeededFuture(answer)
-                        : Future.failedFuture(StoreErrors.of(address(), request, answer)));
+                .compose(answer -> accept(
+                        request,
+                        intake.isLent()
+                                ? new StoreAnswer(answer.status(), answer.headers(), intake.head(HEAD_BYTES))
+                                : answer));
+    }
+
+    private Future<StoreAnswer> accept(StoreRequest request, StoreAnswer response) {
+        if (!response.done() || ResponseCheck.isError(response)) {
+            return Future.failedFuture(
+                    StoreErrors.of(address(), settings.credentials().get(), request, response));
+        }
+        return ResponseCheck.defect(request, response)
+                .map(defect ->
+                        Future.<StoreAnswer>failedFuture(StoreErrors.unexpected(address(), request, response, defect)))
+                .orElseGet(() -> Future.succeededFuture(response));
     }
 
     /** The same request sent twice does no harm: what a key names never changes. */

@@ -6,6 +6,7 @@ import io.millrace.store.s3.StoreFailure.Kind;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClosedException;
 import io.vertx.core.http.HttpMethod;
+import java.util.Locale;
 import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLException;
 
@@ -13,10 +14,24 @@ import javax.net.ssl.SSLException;
 final class StoreErrors {
     private StoreErrors() {}
 
-    static StoreFailure of(StoreAddress address, StoreRequest request, StoreAnswer answer) {
+    static StoreFailure of(StoreAddress address, Credentials credentials, StoreRequest request, StoreAnswer answer) {
         XmlFields fields = XmlFields.of(answer.body());
         String code = fields.first("Code");
         String object = "The object " + request.key() + " in " + address;
+        if (credentials.areMissing() && isAboutAuthentication(answer, code)) {
+            String said = answer.status() + (code.isEmpty() ? "" : " " + Quoted.inside(code));
+            return inDoubt(
+                    refused(
+                            address,
+                            "no credentials were found, and a request without them may not " + deed(request)
+                                    + " there ("
+                                    + said + "). Set remote.store.access.key and remote.store.secret.key, or"
+                                    + " remote.store.credentials.file, or both AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY."
+                                    + " Instance roles and web identity tokens are not used."),
+                    request,
+                    object,
+                    said);
+        }
         if (answer.status() == 507) {
             return inDoubt(
                     refused(address, "the store is full (" + code + "). Make room there."),
@@ -53,10 +68,16 @@ final class StoreErrors {
                         address,
                         "this node's clock is far from the store's, which says " + answer.header("date")
                                 + ". Set the clock.");
-            case "AuthorizationHeaderMalformed",
-                    "PermanentRedirect",
-                    "TemporaryRedirect",
-                    "IllegalLocationConstraintException" -> refused(address, elsewhere(fields, answer));
+            case "AuthorizationHeaderMalformed" ->
+                refused(
+                        address,
+                        isAboutRegion(address, fields, answer)
+                                ? elsewhere(fields, answer)
+                                : "the store rejects the form of the credentials ("
+                                        + Quoted.inside(words(code, fields.first("Message")))
+                                        + "). Check the access key for stray characters.");
+            case "PermanentRedirect", "TemporaryRedirect", "IllegalLocationConstraintException" ->
+                refused(address, elsewhere(fields, answer));
             case "NoSuchUpload" ->
                 new StoreFailure(Kind.TEMPORARY, "The store has forgotten an upload that was under way.");
             case "BadDigest", "XAmzContentChecksumMismatch", "InvalidDigest" ->
@@ -72,9 +93,27 @@ final class StoreErrors {
         };
     }
 
+    private static boolean isAboutAuthentication(StoreAnswer answer, String code) {
+        return (answer.status() == 400 && code.matches("InvalidArgument|InvalidRequest|MissingFields|"))
+                || answer.status() == 401
+                || answer.status() == 403
+                || code.matches("AccessDenied|InvalidAccessKeyId|SignatureDoesNotMatch|Authorization.*");
+    }
+
+    /** Stores use one code for a wrong region and for every other defect of the Authorization header. */
+    private static boolean isAboutRegion(StoreAddress address, XmlFields fields, StoreAnswer answer) {
+        String region = region(fields, answer);
+        return region.isEmpty()
+                ? fields.first("Message").toLowerCase(Locale.ROOT).matches("(?s).*(region '|region is|scope).*|")
+                : !region.equals(address.region());
+    }
+
+    private static String region(XmlFields fields, StoreAnswer answer) {
+        return fields.first("Region").isEmpty() ? answer.header("x-amz-bucket-region") : fields.first("Region");
+    }
+
     private static String elsewhere(XmlFields fields, StoreAnswer answer) {
-        String region =
-                fields.first("Region").isEmpty() ? answer.header("x-amz-bucket-region") : fields.first("Region");
+        String region = region(fields, answer);
         return region.isEmpty()
                 ? "the bucket is in another region. Correct remote.store.region or remote.store.endpoint."
                 : "the bucket is in another region. Set remote.store.region=" + Quoted.inside(region) + ".";
@@ -83,6 +122,10 @@ final class StoreErrors {
     private static StoreFailure other(
             StoreAddress address, StoreRequest request, StoreAnswer answer, XmlFields fields, String code) {
         String object = "The object " + request.key() + " in " + address;
+        if (answer.done()) {
+            return unexpected(
+                    address, request, answer, "an error (" + Quoted.inside(words(code, fields.first("Message"))) + ")");
+        }
         if (answer.status() == 404) {
             return request.key().isEmpty()
                     ? refused(address, "it does not exist. Create it, or correct remote.store.bucket.")
@@ -100,6 +143,20 @@ final class StoreErrors {
                                 + "). Check the keys, and give them the right to.")
                 : refused(address, "the store answered " + answer.status() + " (" + said + ").");
         return inDoubt(failure, request, object, answer.status() + " (" + said + ")");
+    }
+
+    /** For a response with a 2xx status and without the expected content. The request is retried. */
+    static StoreFailure unexpected(StoreAddress address, StoreRequest request, StoreAnswer answer, String content) {
+        String said = answer.status() + " with " + content;
+        return inDoubt(
+                new StoreFailure(
+                        Kind.TEMPORARY,
+                        "A request to " + deed(request) + " objects in the " + address
+                                + " failed: the response has status " + said
+                                + ". If this persists, check remote.store.endpoint and any proxy in front of the store."),
+                request,
+                "The object " + request.key() + " in " + address,
+                said);
     }
 
     /** An answer about one object may be one about that object alone. */
@@ -159,6 +216,11 @@ final class StoreErrors {
                         "The object store (" + address + ") does not answer: " + SocketReasons.of(cause) + "."
                                 + (cause instanceof SSLException
                                         ? " Check whether remote.store.endpoint speaks https, and whether its certificate is for that host and by an authority that Java or remote.store.truststore.location knows."
+                                                + (!address.pathStyle()
+                                                                && address.bucket()
+                                                                        .contains(".")
+                                                        ? " A wildcard certificate does not cover a bucket name with dots: set remote.store.path.style=true."
+                                                        : "")
                                         : ""));
     }
 }
