@@ -1,0 +1,67 @@
+package io.millrace.crowd;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.millrace.common.memory.HeapUse;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.kafka.common.protocol.Errors;
+import org.jspecify.annotations.Nullable;
+
+/** Which members of a crowd the brokers accepted, and how they rejected the others. Thread-safe. */
+final class Admissions {
+    /** A crowd stops after this many rejections: the bound is reached. */
+    private static final int ENOUGH_REJECTIONS = 200;
+
+    private final String setting;
+    private final Set<Integer> accepted = ConcurrentHashMap.newKeySet();
+    private final Set<String> errors = new ConcurrentSkipListSet<>();
+    private final AtomicInteger rejections = new AtomicInteger();
+
+    /** Every rejection must name the limit of this use. */
+    Admissions(HeapUse use) {
+        this.setting = use.setting();
+    }
+
+    /** Records a Kafka response; {@code message} is null where the response has no such field. */
+    void record(int index, int errorCode, @Nullable String message) {
+        if (errorCode == 0) {
+            accept(index);
+        } else {
+            reject(Errors.forCode((short) errorCode).name(), message);
+        }
+    }
+
+    void accept(int index) {
+        accepted.add(index);
+    }
+
+    void reject(String error, @Nullable String message) {
+        if (message != null) {
+            assertThat(message).as(error).contains(setting);
+        }
+        errors.add(error);
+        rejections.incrementAndGet();
+    }
+
+    boolean isAtBound() {
+        return rejections.get() >= ENOUGH_REJECTIONS;
+    }
+
+    boolean isAccepted(int index) {
+        return accepted.contains(index);
+    }
+
+    int acceptedCount() {
+        return accepted.size();
+    }
+
+    /** Checks that at least {@code floor} were accepted, and describes the outcome. */
+    String summary(int floor, String what) {
+        assertThat(accepted.size()).as("%s accepted; errors: %s", what, errors).isGreaterThanOrEqualTo(floor);
+        String summary = "%,d %s accepted".formatted(accepted.size(), what);
+        return errors.isEmpty() ? summary : summary + ", then " + String.join(", ", errors) + " at " + setting;
+    }
+}

@@ -1,0 +1,35 @@
+package io.millrace.crowd;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/** Every crowd by name, in a short form for CI and a long form: ten times a large installation, or up to the bound. */
+final class Crowds {
+    private Crowds() {}
+
+    static Map<String, Crowd> all(boolean longForm) {
+        Map<String, Crowd> crowds = new LinkedHashMap<>();
+        crowds.put(
+                "offsets",
+                longForm ? new CommittedOffsets(20_000, 20_000, 50, 0) : new CommittedOffsets(4_000, 4_000, 50, 0));
+        crowds.put(
+                "wide-offsets",
+                longForm ? new CommittedOffsets(1_000, 1_000, 1_000, 0) : new CommittedOffsets(100, 100, 200, 0));
+        crowds.put(
+                "groups",
+                longForm ? new CommittedOffsets(1_000_000, 50_000, 1, 0) : new CommittedOffsets(2_000, 2_000, 1, 0));
+        crowds.put(
+                "offset-metadata",
+                longForm ? new CommittedOffsets(10_000, 100, 50, 4_000) : new CommittedOffsets(20, 20, 50, 4_000));
+        crowds.put("members", longForm ? new GroupMembers(100_000, 2_000) : new GroupMembers(400, 400));
+        crowds.put(
+                "transactional-ids",
+                longForm ? new TransactionalIds(1_000_000, 30_000) : new TransactionalIds(2_000, 2_000));
+        crowds.put("share-groups", longForm ? new ShareGroups(20_000, 200) : new ShareGroups(40, 40));
+        crowds.put("producers", new ShortLivedProducers(longForm ? 25_000 : 1_500));
+        crowds.put("busy-partitions", longForm ? new BusyPartitions(5_000, 20) : new BusyPartitions(500, 5));
+        crowds.put("topics", longForm ? new ManyTopics(100_000, 5_000, 1) : new ManyTopics(100, 100, 1));
+        crowds.put("partitions", longForm ? new ManyTopics(1_000, 50, 100) : new ManyTopics(2, 2, 100));
+        return crowds;
+    }
+}
