@@ -41,7 +41,8 @@ public record GroupConfig(
             long ownerlessMs,
             long retentionMs,
             int rebalancesPerHour,
-            long clearMs) {}
+            long clearMs,
+            long stalledMs) {}
 
     static GroupConfig of(ConfigValues values) {
         return new GroupConfig(
@@ -68,6 +69,7 @@ public record GroupConfig(
                         values.number("group.alert.ownerless.ms"),
                         values.number("group.alert.retention.ms"),
                         values.integer("group.alert.rebalances.per.hour"),
-                        values.number("group.alert.clear.ms")));
+                        values.number("group.alert.clear.ms"),
+                        values.number("group.alert.stalled.ms")));
     }
 }

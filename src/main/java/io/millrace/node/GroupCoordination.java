@@ -4,6 +4,7 @@ import io.millrace.cluster.ClusterView;
 import io.millrace.cluster.InternalTopics;
 import io.millrace.cluster.runtime.ImageListener;
 import io.millrace.common.Clock;
+import io.millrace.common.memory.HeapBudget;
 import io.millrace.config.BrokerConfig;
 import io.millrace.config.GroupConfig;
 import io.millrace.coordinator.group.GroupCoordinator;
@@ -36,6 +37,7 @@ final class GroupCoordination {
     private final Vertx vertx;
     private final Clock clock;
     private final GroupConfig config;
+    private final HeapBudget heap;
     private final ImageTopicCatalog topics = new ImageTopicCatalog();
     private final ImageGroupTimings timings;
     private final ImageStreamsSettings streams;
@@ -46,6 +48,7 @@ final class GroupCoordination {
         BrokerConfig config = node.config();
         this.vertx = node.vertx();
         this.clock = node.clock();
+        this.heap = node.heap();
         this.config = config.groups();
         this.timings = new ImageGroupTimings(config);
         this.streams = new ImageStreamsSettings(config);
@@ -99,8 +102,9 @@ final class GroupCoordination {
                 alerts.ownerlessMs(),
                 alerts.retentionMs(),
                 alerts.rebalancesPerHour(),
-                alerts.clearMs());
-        return new GroupWatch(vertx, clock, service, hosting.directory(), logs, rules, raised);
+                alerts.clearMs(),
+                alerts.stalledMs());
+        return new GroupWatch(vertx, clock, service, hosting.directory(), logs, rules, raised, heap);
     }
 
     /** Writes markers to what {@code logs} does, but those that end commits of offsets through the coordinators of groups. */

@@ -128,6 +128,12 @@ final class GroupKeys {
                         atLeast(0),
                         "How long a partition of a group may be without an owner before an alert is raised."),
                 broker(
+                        "group.alert.stalled.ms",
+                        LONG,
+                        "180000",
+                        atLeast(0),
+                        "How long a group with members may have lag without committing a new offset before an alert is raised."),
+                broker(
                         "group.alert.retention.ms",
                         LONG,
                         "3600000",

@@ -47,27 +47,33 @@ public final class GroupCoordinator implements Coordinator<GroupEvent> {
     @Override
     public <R> Decision<GroupEvent> decide(Command<R> command, ReplyToken<R> replyTo, long nowMs) {
         Invariants.check(command instanceof GroupCommand, "not a command for groups: %s", command);
-        Turn<GroupEvent> turn = new Turn<>(nowMs, this::apply);
+        Turn<GroupEvent> turn = new Turn<>(nowMs, groups::apply);
         ((GroupCommand<R>) command).decideOn(router, replyTo, turn);
-        return turn.decision();
+        return finish(turn);
     }
 
     @Override
     public Decision<GroupEvent> fire(TimerKey timer, long nowMs) {
-        Turn<GroupEvent> turn = new Turn<>(nowMs, this::apply);
+        Turn<GroupEvent> turn = new Turn<>(nowMs, groups::apply);
         router.fire((GroupTimer) timer, turn);
-        return turn.decision();
+        return finish(turn);
     }
 
     @Override
     public void apply(GroupEvent event) {
         groups.apply(event);
+        groups.drainChanged(router::changed);
     }
 
     @Override
     public Decision<GroupEvent> loaded(long nowMs) {
-        Turn<GroupEvent> turn = new Turn<>(nowMs, this::apply);
+        Turn<GroupEvent> turn = new Turn<>(nowMs, groups::apply);
         router.loaded(turn);
+        return finish(turn);
+    }
+
+    private Decision<GroupEvent> finish(Turn<GroupEvent> turn) {
+        groups.drainChanged(router::changed);
         return turn.decision();
     }
 

@@ -35,6 +35,7 @@ import io.millrace.coordinator.group.command.StreamsGroupHeartbeat;
 import io.millrace.coordinator.group.command.SyncGroup;
 import io.millrace.coordinator.group.command.TransactionVerified;
 import io.millrace.coordinator.group.command.ViewGroups;
+import io.millrace.coordinator.group.command.ViewNextGroups;
 import io.millrace.coordinator.group.consumer.ConsumerEnrolment;
 import io.millrace.coordinator.group.consumer.ConsumerGroup;
 import io.millrace.coordinator.group.consumer.ConsumerHeartbeats;
@@ -48,6 +49,7 @@ import io.millrace.coordinator.group.migration.Groups;
 import io.millrace.coordinator.group.migration.OnlineDowngrade;
 import io.millrace.coordinator.group.migration.OnlineUpgrade;
 import io.millrace.coordinator.group.migration.ProtocolConversion;
+import io.millrace.coordinator.group.offset.DeletedPartitions;
 import io.millrace.coordinator.group.offset.OffsetDecisions;
 import io.millrace.coordinator.group.offset.OffsetExpiry;
 import io.millrace.coordinator.group.offset.OffsetTransactions;
@@ -82,6 +84,8 @@ final class GroupRouter implements GroupDecisions {
     private final OffsetExpiry expiry;
     private final GroupQueries queries;
     private final GroupViews views;
+    private final ViewQueues viewQueues;
+    private final DeletedPartitions deletedPartitions;
     private final ShareGroups shares;
     private final ShareStates shareStates;
     private final StreamsGroups streams;
@@ -127,6 +131,20 @@ final class GroupRouter implements GroupDecisions {
         this.expiry = new OffsetExpiry(settings.offsets(), groups, groups.offsets());
         this.queries = new GroupQueries(groups);
         this.views = new GroupViews(groups, topics);
+        this.viewQueues = new ViewQueues(groups, views);
+        this.deletedPartitions = new DeletedPartitions(groups, groups.offsets());
+    }
+
+    /** Updates the schedules that hold a group, which may have been created, changed or removed. */
+    void changed(String groupId) {
+        Optional<Group> group = groups.byId(groupId);
+        if (group.isPresent()) {
+            expiry.changed(group.get());
+            viewQueues.changed(group.get());
+        } else {
+            expiry.removed(groupId);
+            viewQueues.removed(groupId);
+        }
     }
 
     @Override
@@ -209,7 +227,7 @@ final class GroupRouter implements GroupDecisions {
                         .map(ForgetPartitions.Deleted::topicId)
                         .collect(Collectors.toSet()),
                 turn);
-        offsets.forget(forget, replyTo, turn);
+        deletedPartitions.forget(forget, replyTo, turn);
     }
 
     @Override
@@ -240,6 +258,11 @@ final class GroupRouter implements GroupDecisions {
     @Override
     public void view(ViewGroups view, ReplyToken<ViewGroups.Reply> replyTo, Turn<GroupEvent> turn) {
         views.view(view, replyTo, turn);
+    }
+
+    @Override
+    public void viewNext(ViewNextGroups next, ReplyToken<ViewNextGroups.Reply> replyTo, Turn<GroupEvent> turn) {
+        turn.answer(replyTo, viewQueues.next(next, turn.nowMs()));
     }
 
     @Override
@@ -333,6 +356,8 @@ final class GroupRouter implements GroupDecisions {
             groups.classic(sync.groupId()).ifPresent(group -> syncs.onSyncPhaseOver(group, turn));
         } else if (timer instanceof GroupTimer.OffsetExpiry) {
             expiry.run(turn);
+        } else if (timer instanceof GroupTimer.DeletedTopics) {
+            deletedPartitions.run(turn);
         }
     }
 

@@ -52,17 +52,19 @@ final class GroupViews {
     }
 
     void view(ViewGroups view, ReplyToken<ViewGroups.Reply> replyTo, Turn<GroupEvent> turn) {
-        Optional<Group> one = view.groupId().flatMap(groups::byId);
-        if (view.groupId().isPresent() && one.isEmpty()) {
-            turn.refuse(replyTo, GroupRefusals.noGroup(view.groupId().get()));
-            return;
+        List<GroupView> views = new ArrayList<>();
+        for (String groupId : view.groupIds()) {
+            Optional<Group> group = groups.byId(groupId);
+            if (group.isEmpty()) {
+                turn.refuse(replyTo, GroupRefusals.noGroup(groupId));
+                return;
+            }
+            views.add(view(group.get()));
         }
-        List<GroupView> views = one.map(group -> List.of(view(group)))
-                .orElseGet(() -> groups.all().stream().map(this::view).toList());
         turn.answer(replyTo, new ViewGroups.Reply(views));
     }
 
-    private GroupView view(Group group) {
+    GroupView view(Group group) {
         RebalanceHistory.Reply history = group.history().history();
         return new GroupView(
                 group.groupId(),
@@ -119,8 +121,7 @@ final class GroupViews {
     }
 
     private List<PositionView> positions(Group group) {
-        Map<TopicPartition, CommittedOffset> committed =
-                new HashMap<>(groups.offsets().ofGroup(group.groupId()));
+        Map<TopicPartition, CommittedOffset> committed = groups.offsets().ofGroup(group.groupId());
         committed
                 .entrySet()
                 .removeIf(entry -> !catalog.isStill(

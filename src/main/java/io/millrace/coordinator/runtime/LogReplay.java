@@ -27,9 +27,9 @@ final class LogReplay<E> {
     private final LogPosition end;
     private final EventCodec<E> codec;
     private final int sliceBytes;
-    private final RecordBatch batch = new RecordBatch();
+
     private final PassedOver passedOver;
-    private ByteBuffer buffer = ByteBuffer.allocate(0);
+
     private long nextOffset;
     private long events;
 
@@ -66,14 +66,16 @@ final class LogReplay<E> {
             restart(refused.refusal().message());
             return;
         }
+        // Not kept between slices: all shards of a node load at the same time, and would hold one buffer each.
+        ByteBuffer buffer;
         try (RecordSlice slice = ((Outcome.Done<RecordSlice>) outcome).value()) {
-            fill(slice);
+            buffer = read(slice);
         }
         if (!buffer.hasRemaining()) {
             nextOffset = end.offset(); // Whatever was left has been compacted away.
             return;
         }
-        replay(apply);
+        replay(buffer, apply);
     }
 
     /** The log start may have moved past the place to read from. */
@@ -84,20 +86,18 @@ final class LogReplay<E> {
         nextOffset = log.logStartOffset();
     }
 
-    private void fill(RecordSlice slice) throws IOException {
-        if (buffer.capacity() < slice.sizeBytes()) {
-            buffer = ByteBuffer.allocate(slice.sizeBytes());
-        }
-        buffer.clear().limit(slice.sizeBytes());
+    private ByteBuffer read(RecordSlice slice) throws IOException {
+        ByteBuffer buffer = ByteBuffer.allocate(slice.sizeBytes());
         while (buffer.hasRemaining()) {
             if (slice.read(buffer, buffer.position()) <= 0) {
                 throw new IOException(log.topicPartition() + " ends inside of a slice at offset " + nextOffset);
             }
         }
-        buffer.flip();
+        return buffer.flip();
     }
 
-    private void replay(Consumer<E> apply) throws CorruptRecordException {
+    private void replay(ByteBuffer buffer, Consumer<E> apply) throws CorruptRecordException {
+        RecordBatch batch = new RecordBatch();
         int position = 0;
         while (buffer.limit() - position >= RecordBatch.HEADER_BYTES) {
             batch.wrap(buffer, position);
@@ -111,20 +111,20 @@ final class LogReplay<E> {
             if (!batch.crcIsValid()) {
                 throw new CorruptRecordException("the batch at offset " + batch.baseOffset() + " has a bad checksum");
             }
-            replayBatch(apply);
+            replayBatch(batch, apply);
             nextOffset = batch.nextOffset();
             position += sizeBytes;
         }
     }
 
-    private void replayBatch(Consumer<E> apply) throws CorruptRecordException {
+    private void replayBatch(RecordBatch batch, Consumer<E> apply) throws CorruptRecordException {
         try (RecordReader reader = RecordReader.open(batch)) {
             while (reader.next()) {
                 ByteBuffer key = reader.key();
                 if (reader.offset() < nextOffset || key == null) {
                     continue;
                 }
-                Optional<E> event = decode(reader.offset(), key, reader.value());
+                Optional<E> event = decode(batch, reader.offset(), key, reader.value());
                 if (event.isPresent()) {
                     apply.accept(event.get());
                     events++;
@@ -134,9 +134,9 @@ final class LogReplay<E> {
     }
 
     /** What cannot be read costs what it says, and not everything else in the log. */
-    private Optional<E> decode(long offset, ByteBuffer key, @Nullable ByteBuffer value) {
+    private Optional<E> decode(RecordBatch batch, long offset, ByteBuffer key, @Nullable ByteBuffer value) {
         try {
-            Optional<E> event = decode(key, value);
+            Optional<E> event = decode(batch, key, value);
             if (value != null && !batch.isControl()) {
                 codec.missed(key).ifPresent(passedOver::note);
             }
@@ -147,7 +147,7 @@ final class LogReplay<E> {
         }
     }
 
-    private Optional<E> decode(ByteBuffer key, @Nullable ByteBuffer value) {
+    private Optional<E> decode(RecordBatch batch, ByteBuffer key, @Nullable ByteBuffer value) {
         if (batch.isControl()) {
             return ControlRecord.parse(key, value)
                     .flatMap(marker -> codec.decode(new Framing.EndOfTransaction(

@@ -9,7 +9,6 @@ import static io.millrace.security.access.Operation.READ;
 
 import io.millrace.cluster.ClusterView;
 import io.millrace.coordinator.group.command.DeleteGroup;
-import io.millrace.coordinator.group.command.ListGroups;
 import io.millrace.coordinator.group.command.RebalanceHistory;
 import io.millrace.coordinator.group.watch.GroupLag;
 import io.millrace.coordinator.group.watch.LogView;
@@ -17,7 +16,6 @@ import io.millrace.coordinator.group.watch.PartitionLag;
 import io.millrace.http.ApiHandler;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
-import io.millrace.http.Page;
 import io.millrace.http.Problems;
 import io.millrace.http.RouteTable;
 import io.millrace.http.bridge.TopicViews;
@@ -29,19 +27,15 @@ import io.millrace.service.metadata.CoordinatorLookup;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.List;
-import java.util.Set;
 
 /**
  * Groups: lists, members, lag, history, deletion, and resets of positions. A group's coordinator answers, whichever node is asked.
  * Thread-safe because it has no mutable state.
  */
 public final class AdminGroupResource {
-    private static final String LIST_HERE = "groups";
+
     private static final String OF_TOPIC_HERE = "topic-groups";
-    private static final List<String> SORTED_BY = List.of("name", "members", "lag", "lag_ms");
+
     private static final int TIMEOUT_MS = 10_000;
 
     private final GroupService groups;
@@ -73,9 +67,10 @@ public final class AdminGroupResource {
     }
 
     public void addTo(RouteTable.Builder routes) {
-        nodes.register(LIST_HERE, this::listHere);
+        GroupList list = new GroupList(groups, insight, nodes);
+        list.register();
         nodes.registerNow(OF_TOPIC_HERE, this::ofTopicHere);
-        routes.get("/admin/groups", ASKED_BY_RESOURCE, this::list, "page", "page_size", "search", "sort", "order")
+        routes.get("/admin/groups", ASKED_BY_RESOURCE, list::list, "page", "page_size", "search", "sort", "order")
                 .get("/admin/topics/{topic}/groups", onTopic(DESCRIBE), this::ofTopic)
                 .get("/admin/groups/{group}", onGroup(DESCRIBE), byCoordinator("group", this::describe))
                 .get("/admin/groups/{group}/lag", onGroup(DESCRIBE), byCoordinator("group-lag", this::lag))
@@ -112,38 +107,6 @@ public final class AdminGroupResource {
                         .map(outcome -> Problems.valueOf(outcome).nodeId());
     }
 
-    private Future<ApiReply> list(ApiRequest request) {
-        Page page = Page.of(request);
-        Sorting sorting = Sorting.of(request, SORTED_BY);
-        return nodes.ask(LIST_HERE, request).map(answers -> {
-            List<JsonObject> found = new ArrayList<>(answers.found());
-            found.removeIf(
-                    group -> !page.finds(group.getString("group_id")) || !GroupViews.isSeen(group, request.rights()));
-            found.sort(order(sorting));
-            return page.reply("groups", found, group -> group, answers.unanswered());
-        });
-    }
-
-    private static Comparator<JsonObject> order(Sorting sorting) {
-        Comparator<JsonObject> byName = Comparator.comparing(group -> group.getString("group_id"));
-        return sorting.by().equals("name")
-                ? sorting.directed(byName)
-                : sorting.directed(Comparator.<JsonObject>comparingLong(group -> number(group, sorting.by())))
-                        .thenComparing(byName);
-    }
-
-    /** What is not known yet comes before what is nothing. */
-    private static long number(JsonObject group, String field) {
-        Number value = group.getNumber(field);
-        return value == null ? -1 : value.longValue();
-    }
-
-    private Future<ApiReply> listHere(ApiRequest request) {
-        return groups.list(new ListGroups(Set.of(), Set.of()))
-                .map(outcome -> ApiReply.json(
-                        GroupViews.listed(Problems.valueOf(outcome).groups(), insight.latest(), request.rights())));
-    }
-
     /** Groups with positions in a topic, as of the latest round of looking at groups. */
     private Future<ApiReply> ofTopic(ApiRequest request) {
         new TopicViews(cluster).topic(request);
@@ -157,10 +120,8 @@ public final class AdminGroupResource {
     }
 
     private JsonArray ofTopicHere(ApiRequest request) {
-        String topic = request.pathParameter("topic");
-        JsonArray groups = new JsonArray();
-        insight.latest().forEach(group -> GroupViews.inTopic(group, topic).ifPresent(groups::add));
-        return groups;
+        return new JsonArray(
+                GroupList.ofTopic(insight, request.pathParameter("topic")).toList());
     }
 
     private Future<ApiReply> describe(ApiRequest request) {

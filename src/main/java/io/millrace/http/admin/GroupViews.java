@@ -3,20 +3,16 @@ package io.millrace.http.admin;
 import io.millrace.cluster.ClusterImage;
 import io.millrace.coordinator.group.command.ConsumerGroupDescribe;
 import io.millrace.coordinator.group.command.DescribeGroup;
-import io.millrace.coordinator.group.command.ListGroups.ListedGroup;
 import io.millrace.coordinator.group.command.RebalanceHistory;
 import io.millrace.coordinator.group.command.StreamsGroupDescribe;
 import io.millrace.coordinator.group.event.TopicPartitions;
-import io.millrace.coordinator.group.watch.GroupLag;
-import io.millrace.coordinator.group.watch.PartitionLag;
+import io.millrace.coordinator.group.watch.GroupSummary;
 import io.millrace.http.Rights;
 import io.millrace.security.access.ResourceKind;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /** Groups as replies show them. Stateless. */
 final class GroupViews {
@@ -105,51 +101,16 @@ final class GroupViews {
                 .put("members", members);
     }
 
-    /** Groups for a list, with what the latest round of looking found; null in what it did not find yet. */
-    static JsonArray listed(List<ListedGroup> groups, List<GroupLag> latest, Rights rights) {
-        Map<String, GroupLag> looked =
-                latest.stream().collect(Collectors.toMap(GroupLag::groupId, group -> group.in(rights::seeTopic)));
-        JsonArray listed = new JsonArray();
-        for (ListedGroup group : groups) {
-            Optional<GroupLag> found = Optional.ofNullable(looked.get(group.groupId()));
-            listed.add(new JsonObject()
-                    .put("group_id", group.groupId())
-                    .put("state", group.state())
-                    .put("type", group.type())
-                    .put("protocol_type", group.protocolType())
-                    .put(
-                            "members",
-                            found.map(lag -> lag.view().members().size()).orElse(null))
-                    .put("lag", found.map(GroupLag::lag).orElse(null))
-                    .put("lag_ms", found.map(GroupLag::lagMs).orElse(null)));
-        }
-        return listed;
-    }
-
     /** A group as far as it is about one topic; empty when it has no position there. */
-    static Optional<JsonObject> inTopic(GroupLag group, String topic) {
-        List<PartitionLag> there = group.partitions().stream()
-                .filter(partition -> partition.partition().topic().equals(topic))
-                .toList();
-        if (there.isEmpty()) {
-            return Optional.empty();
-        }
-        return Optional.of(new JsonObject()
-                .put("group_id", group.groupId())
-                .put("state", group.view().state())
-                .put("type", group.view().type())
-                .put("members", group.view().members().size())
-                .put(
-                        "lag",
-                        there.stream()
-                                .mapToLong(partition -> partition.lag().orElse(0L))
-                                .sum())
-                .put(
-                        "lag_ms",
-                        there.stream()
-                                .mapToLong(partition -> partition.lagMs().orElse(0L))
-                                .max()
-                                .orElse(0)));
+    static Optional<JsonObject> inTopic(GroupSummary group, String topic) {
+        return group.topic(topic)
+                .map(there -> new JsonObject()
+                        .put("group_id", group.groupId())
+                        .put("state", group.state())
+                        .put("type", group.type())
+                        .put("members", group.members())
+                        .put("lag", there.lag())
+                        .put("lag_ms", there.lagMs()));
     }
 
     static JsonObject toJson(RebalanceHistory.Reply history) {

@@ -97,7 +97,7 @@ public final class TopicUse {
         TopicRegistration topic =
                 cluster.image().topic(request.pathParameter("topic")).orElseThrow();
         JsonArray reading = new JsonArray();
-        groups.latest().forEach(group -> GroupViews.inTopic(group, topic.name()).ifPresent(reading::add));
+        GroupList.ofTopic(groups, topic.name()).forEach(reading::add);
         RecordAmount held = insight.replicas().held(topic);
         Rate none = new Rate(topic.name(), Rate.ALL, 0, 0, 0);
         Rate rate = insight.history().rates().topics().getOrDefault(topic.name(), none);

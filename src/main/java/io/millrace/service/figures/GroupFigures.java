@@ -1,16 +1,18 @@
 package io.millrace.service.figures;
 
+import io.millrace.common.Top;
 import io.millrace.coordinator.group.watch.GroupAlert;
 import io.millrace.coordinator.group.watch.GroupAlert.Kind;
-import io.millrace.coordinator.group.watch.GroupLag;
-import io.millrace.coordinator.group.watch.PartitionLag;
+import io.millrace.coordinator.group.watch.GroupSummary;
 import io.millrace.metrics.Exposition;
 import io.millrace.metrics.FigureSource;
 import io.millrace.service.group.GroupInsight;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -34,9 +36,10 @@ public final class GroupFigures implements FigureSource {
         this.maxPartitions = maxPartitions;
     }
 
-    private record One(String groupId, PartitionLag partition) {
+    private record One(String groupId, GroupSummary.OfPartition partition) {
+
         long lag() {
-            return partition.lag().orElse(0L);
+            return partition.lag();
         }
 
         String[] labels() {
@@ -52,49 +55,58 @@ public final class GroupFigures implements FigureSource {
     }
 
     /** A group in all partitions of a topic. */
-    private record OfTopic(String groupId, String topic, long lag, long committed) {
-        OfTopic plus(OfTopic other) {
-            return new OfTopic(groupId, topic, lag + other.lag, committed + other.committed);
-        }
-    }
+    private record OfTopic(String groupId, String topic, long lag, long committed) {}
+
+    /** A group with what it is ranked by. */
+    private record Ranked(GroupSummary group, boolean hasMembers, long lag) {}
 
     @Override
     public void addTo(Exposition out) {
-        List<GroupLag> groups = insight.latest().stream()
-                .sorted(Comparator.comparingLong(GroupLag::lag).reversed())
-                .limit(maxGroups)
+        // Groups with members come first, so that abandoned groups with their growing lag do not push them out.
+        List<GroupSummary> groups = Top.of(
+                        insight.latest().values().stream()
+                                .map(group -> new Ranked(group, group.members() > 0, group.lag(topic -> true))),
+                        maxGroups,
+                        Comparator.comparing(Ranked::hasMembers)
+                                .thenComparingLong(Ranked::lag)
+                                .reversed())
+                .stream()
+                .map(Ranked::group)
                 .toList();
-        List<OfTopic> topics = groups.stream()
-                .flatMap(GroupFigures::byTopic)
-                .sorted(Comparator.comparingLong(OfTopic::lag).reversed())
-                .limit(maxPartitions)
-                .toList();
+        List<OfTopic> topics = most(groups, GroupFigures::byTopic, OfTopic::lag);
         out.gauge("kafka_consumergroup_lag_sum", "Records of a topic that a group has not consumed");
         topics.forEach(one -> out.sample(one.lag(), "consumergroup", one.groupId(), "topic", one.topic()));
         out.gauge("kafka_consumergroup_current_offset_sum", "Committed positions in a topic, added up");
         topics.forEach(one -> out.sample(one.committed(), "consumergroup", one.groupId(), "topic", one.topic()));
         out.gauge("kafka_consumergroup_lag_seconds_max", "Age of the oldest record that a group has not consumed");
-        groups.forEach(group -> out.sample(group.lagMs() / 1e3, "consumergroup", group.groupId()));
+        groups.forEach(group -> out.sample(group.lagMs(topic -> true) / 1e3, "consumergroup", group.groupId()));
         out.gauge("kafka_consumergroup_members", "Members of a group");
-        groups.forEach(group -> out.sample(group.view().members().size(), "consumergroup", group.groupId()));
+        groups.forEach(group -> out.sample(group.members(), "consumergroup", group.groupId()));
         ofPartitions(out, groups);
         alerts(out);
     }
 
-    private static Stream<OfTopic> byTopic(GroupLag group) {
-        Map<String, OfTopic> topics = new TreeMap<>();
-        for (PartitionLag partition : group.partitions()) {
-            if (partition.committed().isPresent()) {
-                String topic = partition.partition().topic();
-                OfTopic one = new OfTopic(
+    /** The series with the most lag: first those of groups with members, then the others as far as the limit allows. */
+    private <T> List<T> most(
+            List<GroupSummary> groups, Function<GroupSummary, Stream<T>> series, ToLongFunction<T> lag) {
+        Comparator<T> order = Comparator.comparingLong(lag).reversed();
+        List<T> most = new ArrayList<>(
+                Top.of(groups.stream().filter(group -> group.members() > 0).flatMap(series), maxPartitions, order));
+        most.addAll(Top.of(
+                groups.stream().filter(group -> group.members() == 0).flatMap(series),
+                maxPartitions - most.size(),
+                order));
+        return most;
+    }
+
+    private static Stream<OfTopic> byTopic(GroupSummary group) {
+        return group.topics()
+                .filter(topic -> topic.committed().isPresent())
+                .map(topic -> new OfTopic(
                         group.groupId(),
-                        topic,
-                        partition.lag().orElse(0L),
-                        partition.committed().orElse(0L));
-                topics.merge(topic, one, OfTopic::plus);
-            }
-        }
-        return topics.values().stream();
+                        topic.topic(),
+                        topic.lag(),
+                        topic.committed().getAsLong()));
     }
 
     /** Kinds without an alert are there with 0, so that a rule can tell "none" from "not known". */
@@ -107,18 +119,16 @@ public final class GroupFigures implements FigureSource {
         }
     }
 
-    private void ofPartitions(Exposition out, List<GroupLag> groups) {
-        List<One> most = groups.stream()
-                .flatMap(group -> group.partitions().stream().map(partition -> new One(group.groupId(), partition)))
-                .filter(one -> one.partition().committed().isPresent())
-                .sorted(Comparator.comparingLong(One::lag).reversed())
-                .limit(maxPartitions)
-                .toList();
+    private void ofPartitions(Exposition out, List<GroupSummary> groups) {
+        List<One> most = most(
+                groups,
+                group -> group.partitions().stream().map(partition -> new One(group.groupId(), partition)),
+                One::lag);
         out.gauge("kafka_consumergroup_lag", "Records that a group has not consumed; partitions with the most");
         most.forEach(one -> out.sample(one.lag(), one.labels()));
         out.gauge("kafka_consumergroup_lag_seconds", "Age of the first of them; partitions with the most lag");
-        most.forEach(one -> out.sample(one.partition().lagMs().orElse(0L) / 1e3, one.labels()));
+        most.forEach(one -> out.sample(one.partition().lagMs() / 1e3, one.labels()));
         out.gauge("kafka_consumergroup_current_offset", "Committed position; partitions with the most lag");
-        most.forEach(one -> out.sample(one.partition().committed().orElse(0L), one.labels()));
+        most.forEach(one -> out.sample(one.partition().committed(), one.labels()));
     }
 }

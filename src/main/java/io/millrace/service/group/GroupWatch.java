@@ -2,58 +2,71 @@ package io.millrace.service.group;
 
 import io.millrace.common.Clock;
 import io.millrace.common.Outcome;
+import io.millrace.common.memory.HeapBudget;
+import io.millrace.common.memory.HeapUse;
 import io.millrace.coordinator.group.command.RebalanceHistory;
 import io.millrace.coordinator.group.command.ViewGroups;
 import io.millrace.coordinator.group.command.ViewGroups.GroupView;
 import io.millrace.coordinator.group.command.ViewGroups.PositionView;
+import io.millrace.coordinator.group.command.ViewNextGroups;
 import io.millrace.coordinator.group.event.GroupEvent;
 import io.millrace.coordinator.group.watch.AlertRules;
 import io.millrace.coordinator.group.watch.GroupAlert;
 import io.millrace.coordinator.group.watch.GroupAlerts;
 import io.millrace.coordinator.group.watch.GroupLag;
+import io.millrace.coordinator.group.watch.GroupSummary;
 import io.millrace.coordinator.group.watch.LagCourse;
-import io.millrace.coordinator.group.watch.LagHistory;
+import io.millrace.coordinator.group.watch.MonitoredGroups;
 import io.millrace.coordinator.runtime.CoordinatorDirectory;
 import io.vertx.core.Context;
+import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import io.vertx.core.ThreadingModel;
 import io.vertx.core.Vertx;
-import java.util.ArrayList;
+import io.vertx.core.internal.ContextInternal;
+import java.util.EnumMap;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Watches the groups that this node coordinates: looks at all of them every few seconds, one round after the other, and tells the
- * log and the event bus what has changed.
+ * Monitors the groups that this node coordinates, in {@linkplain WatchRound rounds} of bounded cost, and reports alerts and
+ * rebalances to the log and the event bus.
  *
- * <p>Rounds and what they remember are confined to one event loop; what the latest found is published through volatile fields, so
- * that everything else is thread-safe.
+ * <p>Rounds and their state are confined to a worker thread. Results are published through a volatile field and a concurrent map,
+ * so everything else is thread-safe.
  */
 public final class GroupWatch implements GroupInsight {
+
     private static final Logger log = LoggerFactory.getLogger(GroupWatch.class);
 
-    private static final int KEPT_ROUNDS = 720;
-    private static final int KEPT_GROUPS = 1_000;
-    private static final int KEPT_PARTITIONS = 2_000;
+    /** One partition is tracked for this many bytes of heap. It costs about a twentieth of that. */
+    private static final int HEAP_BYTES_PER_TRACKED_PARTITION = 6_400;
+
+    /** A larger heap tracks more groups, but a round takes no more than this weight from a queue. */
+    private static final int MAX_ROUND_BUDGET = 200_000;
 
     private final Vertx vertx;
-    private final Context rounds;
     private final Clock clock;
     private final GroupService groups;
     private final CoordinatorDirectory<GroupEvent> shards;
     private final LogViews logs;
-    private final GroupAlerts rules;
-    private final LagHistory past = new LagHistory(KEPT_ROUNDS, KEPT_GROUPS, KEPT_PARTITIONS);
     private final GroupEvents events;
     private final RaisedAlerts raised;
-    private volatile List<GroupLag> latest = List.of();
+    private final long maxTrackedWeight;
+    private final MonitoredGroups monitored;
+    private final Map<ViewNextGroups.Queue, Integer> nextShards = new EnumMap<>(ViewNextGroups.Queue.class);
+    private final Promise<Context> worker = Promise.promise();
+
     private volatile List<GroupAlert> alerts = List.of();
-    private boolean looking;
-    private long timerId;
+    private volatile boolean stopped;
+    private long round;
+    private boolean running;
+    private boolean warnedOfUntracked;
 
     public GroupWatch(
             Vertx vertx,
@@ -62,64 +75,69 @@ public final class GroupWatch implements GroupInsight {
             CoordinatorDirectory<GroupEvent> shards,
             LogViews logs,
             AlertRules rules,
-            RaisedAlerts raised) {
+            RaisedAlerts raised,
+            HeapBudget heap) {
         this.raised = raised;
         this.vertx = vertx;
-        this.rounds = vertx.getOrCreateContext();
         this.clock = clock;
         this.groups = groups;
         this.shards = shards;
         this.logs = logs;
-        this.rules = new GroupAlerts(rules);
         this.events = new GroupEvents(vertx.eventBus());
+        this.maxTrackedWeight = heap.maxHeapBytes() / HEAP_BYTES_PER_TRACKED_PARTITION;
+        this.monitored =
+                new MonitoredGroups(rules, maxTrackedWeight, heap.account(HeapUse.GROUPS)::add, events::rebalance);
     }
 
-    /** Begins with rounds, and to answer other nodes; returns at once, for a node can do without. */
+    /** Starts the rounds and serves other nodes; returns at once, because a node can run without either. */
     public void start(int intervalMs) {
-        rounds.runOnContext(begin -> timerId = vertx.setPeriodic(intervalMs, unused -> round()));
+        DeploymentOptions options = new DeploymentOptions()
+                .setThreadingModel(ThreadingModel.WORKER)
+                .setWorkerPoolName("millrace-group-watch")
+                .setWorkerPoolSize(1);
+        vertx.deployVerticle(
+                        context -> {
+                            worker.complete(context);
+                            vertx.setPeriodic(intervalMs, this::round);
+                            return Future.succeededFuture();
+                        },
+                        options)
+                .onFailure(failed -> {
+                    log.error("Monitoring of consumer groups could not be started", failed);
+                    worker.tryFail(failed);
+                });
         logs.serve().onFailure(failed -> log.error("Other nodes cannot ask this one about its logs", failed));
     }
 
     public void stop() {
-        rounds.runOnContext(end -> vertx.cancelTimer(timerId));
+        stopped = true;
     }
 
     /** A round that takes longer than the interval is not overtaken by the next one. */
-    private void round() {
-        if (looking) {
-            return;
-        }
-        looking = true;
-        lookAtAll().onComplete(looks -> {
-            looking = false;
-            if (looks.succeeded()) {
-                publish(looks.result());
-            } else {
-                log.error("The groups of this node could not be looked at", looks.cause());
-            }
-        });
-    }
-
-    private Future<List<GroupLag>> lookAtAll() {
-        List<Future<Outcome<ViewGroups.Reply>>> asked = shards.all().stream()
-                .map(shard -> shard.submit(new ViewGroups(Optional.empty())))
-                .toList();
-        return Future.all(asked).compose(answers -> {
-            List<GroupView> views = new ArrayList<>();
-            for (Outcome<ViewGroups.Reply> answer : answers.<Outcome<ViewGroups.Reply>>list()) {
-                if (answer instanceof Outcome.Done<ViewGroups.Reply> done) {
-                    views.addAll(done.value().groups());
+    private void round(long timerId) {
+        if (stopped) {
+            vertx.cancelTimer(timerId);
+        } else if (!running) {
+            running = true;
+            Future.succeededFuture().compose(begin -> runRound()).onComplete(result -> {
+                running = false;
+                if (result.failed() && !stopped) {
+                    log.error("The lag of the groups on this node could not be checked", result.cause());
                 }
-            }
-            return look(views);
-        });
+                publish();
+            });
+        }
     }
 
-    private Future<List<GroupLag>> look(List<GroupView> views) {
-        List<PositionView> positions = views.stream()
-                .flatMap(view -> view.positions().stream())
-                .distinct()
-                .toList();
+    private Future<Void> runRound() {
+        monitored.beginRound(clock.nowMs());
+        int budget = (int) Math.min(maxTrackedWeight, MAX_ROUND_BUDGET);
+        return new WatchRound(++round, budget, shards.all(), nextShards, monitored, this::lags, this::isAtWork).run();
+    }
+
+    private Future<List<GroupLag>> lags(List<GroupView> views) {
+        List<PositionView> positions =
+                views.stream().flatMap(view -> view.positions().stream()).toList();
         return logs.around(positions)
                 .map(around -> views.stream()
                         .map(view -> GroupLag.of(view, around, clock.nowMs()))
@@ -133,24 +151,27 @@ public final class GroupWatch implements GroupInsight {
                 || look.partitions().stream().anyMatch(partition -> !logs.isMirror(partition.partition()));
     }
 
-    private void publish(List<GroupLag> looks) {
-        events.rebalances(looks);
-        GroupAlerts.Changes changes =
-                rules.observe(looks.stream().filter(this::isAtWork).toList(), clock.nowMs());
-        past.observe(looks, clock.nowMs());
-        latest = looks;
+    private void publish() {
+        GroupAlerts.Changes changes = monitored.endRound();
         alerts = changes.standing();
         changes.raised().forEach(alert -> log.warn("ALERT {}: {}", alert.kind().label(), alert.message()));
         changes.cleared()
                 .forEach(alert -> log.info("Alert {} is over: {}", alert.kind().label(), alert.message()));
         events.alerts(changes);
+        if (monitored.untrackedWithMembers() > 0 && !warnedOfUntracked) {
+            warnedOfUntracked = true;
+            log.warn(
+                    "Some groups with members get no alerts: this heap allows alerts for about {} partitions and members of groups."
+                            + " Give the broker more heap (MILLRACE_HEAP).",
+                    maxTrackedWeight);
+        }
     }
 
     @Override
     public Future<Outcome<GroupLag>> lag(String groupId) {
-        return groups.submit(groupId, new ViewGroups(Optional.of(groupId)))
+        return groups.submit(groupId, new ViewGroups(List.of(groupId)))
                 .compose(outcome -> outcome instanceof Outcome.Done<ViewGroups.Reply> done
-                        ? look(done.value().groups()).map(looks -> Outcome.done(looks.get(0)))
+                        ? lags(done.value().groups()).map(looks -> Outcome.done(looks.get(0)))
                         : Future.succeededFuture(
                                 new Outcome.Refused<>(((Outcome.Refused<ViewGroups.Reply>) outcome).refusal())));
     }
@@ -162,14 +183,17 @@ public final class GroupWatch implements GroupInsight {
 
     @Override
     public Future<LagCourse> course(String groupId, int mostPartitions, Predicate<String> topics) {
-        Promise<LagCourse> found = Promise.promise();
-        rounds.runOnContext(read -> found.complete(past.of(groupId, mostPartitions, topics)));
+        Promise<LagCourse> found = ((ContextInternal) vertx.getOrCreateContext()).promise();
+        worker.future()
+                .onSuccess(context -> context.runOnContext(
+                        read -> found.complete(monitored.history(groupId, mostPartitions, topics))))
+                .onFailure(found::fail);
         return found.future();
     }
 
     @Override
-    public List<GroupLag> latest() {
-        return latest;
+    public Map<String, GroupSummary> latest() {
+        return monitored.summaries();
     }
 
     @Override

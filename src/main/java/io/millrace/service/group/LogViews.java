@@ -100,17 +100,20 @@ public final class LogViews {
     }
 
     private Future<Void> ask(int leader, List<PositionView> positions, Map<PositionView, LogView> views) {
+        // Many groups are at the same offset: it is looked up once.
         List<LogViewMessages.Place> places =
-                positions.stream().map(LogViews::place).toList();
+                positions.stream().map(LogViews::place).distinct().toList();
         Future<Outcome<List<Optional<LogView>>>> answer = leader == nodeId
                 ? lookHere(places).map(Outcome::done)
                 : peers.call(leader, LogViewMessages.KIND, places, PEER_TIMEOUT_MS);
         return answer.map(outcome -> {
             if (outcome instanceof Outcome.Done<List<Optional<LogView>>> done) {
-                for (int i = 0; i < positions.size() && i < done.value().size(); i++) {
-                    PositionView position = positions.get(i);
-                    done.value().get(i).ifPresent(view -> views.put(position, view));
+                Map<LogViewMessages.Place, LogView> found = new HashMap<>();
+                for (int i = 0; i < places.size() && i < done.value().size(); i++) {
+                    LogViewMessages.Place place = places.get(i);
+                    done.value().get(i).ifPresent(view -> found.put(place, view));
                 }
+                positions.forEach(position -> views.compute(position, (same, before) -> found.get(place(position))));
             }
             return null; // A leader that does not answer leaves its partitions unknown in this round.
         });

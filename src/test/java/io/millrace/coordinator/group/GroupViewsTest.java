@@ -9,7 +9,7 @@ import io.millrace.coordinator.group.command.ViewGroups.GroupView;
 import io.millrace.coordinator.group.command.ViewGroups.PositionView;
 import io.millrace.coordinator.group.event.CommittedOffset;
 import io.millrace.coordinator.group.shared.GroupSettings;
-import java.util.Optional;
+import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
@@ -18,7 +18,7 @@ class GroupViewsTest {
     private final GroupDriver driver = new GroupDriver(GroupSettings.DEFAULTS, topics, new Random(1));
 
     private GroupView view() {
-        return driver.send(new ViewGroups(Optional.of(GROUP))).reply().groups().get(0);
+        return driver.send(new ViewGroups(List.of(GROUP))).reply().groups().get(0);
     }
 
     @Test
@@ -76,6 +76,6 @@ class GroupViewsTest {
 
     @Test
     void refusesAGroupThatIsNotThere() {
-        assertThat(driver.send(new ViewGroups(Optional.of("none"))).refusal()).isEqualTo(Reason.GROUP_ID_NOT_FOUND);
+        assertThat(driver.send(new ViewGroups(List.of("none"))).refusal()).isEqualTo(Reason.GROUP_ID_NOT_FOUND);
     }
 }

@@ -78,7 +78,7 @@ class RecreatedTopicOffsetsTest {
         for (String where : List.of("here", "after a failover")) {
             assertThat(fetched()).as(where).isEqualTo(OffsetFetch.NO_OFFSET);
             assertThat(fetch(Optional.empty())).as(where).isEmpty();
-            assertThat(driver.send(new ViewGroups(Optional.of(GROUP)))
+            assertThat(driver.send(new ViewGroups(List.of(GROUP)))
                             .reply()
                             .groups()
                             .get(0)

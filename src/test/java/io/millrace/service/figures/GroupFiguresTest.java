@@ -7,6 +7,7 @@ import io.millrace.coordinator.group.command.RebalanceHistory;
 import io.millrace.coordinator.group.watch.GroupAlert;
 import io.millrace.coordinator.group.watch.GroupAlert.Kind;
 import io.millrace.coordinator.group.watch.GroupLag;
+import io.millrace.coordinator.group.watch.GroupSummary;
 import io.millrace.coordinator.group.watch.LagCourse;
 import io.millrace.metrics.Exposition;
 import io.millrace.metrics.Exposition.Family;
@@ -14,6 +15,7 @@ import io.millrace.metrics.Exposition.Sample;
 import io.millrace.service.group.GroupInsight;
 import io.vertx.core.Future;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
@@ -49,8 +51,8 @@ class GroupFiguresTest {
     /** Groups of which nothing is known but their alerts. */
     private record Alerting(List<GroupAlert> alerts) implements GroupInsight {
         @Override
-        public List<GroupLag> latest() {
-            return List.of();
+        public Map<String, GroupSummary> latest() {
+            return Map.of();
         }
 
         @Override

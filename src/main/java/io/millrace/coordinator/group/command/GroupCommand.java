@@ -12,6 +12,7 @@ import io.millrace.coordinator.group.event.GroupEvent;
  */
 public sealed interface GroupCommand<R> extends Command<R>
         permits ViewGroups,
+                ViewNextGroups,
                 JoinGroup,
                 SyncGroup,
                 Heartbeat,

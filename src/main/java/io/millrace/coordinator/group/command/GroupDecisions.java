@@ -38,6 +38,8 @@ public interface GroupDecisions {
 
     void view(ViewGroups command, ReplyToken<ViewGroups.Reply> replyTo, Turn<GroupEvent> turn);
 
+    void viewNext(ViewNextGroups command, ReplyToken<ViewNextGroups.Reply> replyTo, Turn<GroupEvent> turn);
+
     void consumerHeartbeat(
             ConsumerGroupHeartbeat command, ReplyToken<ConsumerGroupHeartbeat.Reply> replyTo, Turn<GroupEvent> turn);
 

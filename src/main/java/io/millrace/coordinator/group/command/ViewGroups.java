@@ -13,11 +13,11 @@ import java.util.Optional;
 /**
  * Groups of one shard as people watch them: who is in them, who owns what, how far they are. Immutable.
  *
- * @param groupId the only group to show, refused with GROUP_ID_NOT_FOUND when it is not there; empty for all of the shard
+ * @param groupIds rejected with GROUP_ID_NOT_FOUND if one of them does not exist
  */
-public record ViewGroups(Optional<String> groupId) implements GroupCommand<ViewGroups.Reply> {
+public record ViewGroups(List<String> groupIds) implements GroupCommand<ViewGroups.Reply> {
 
-    /** In no order. */
+    /** In the order of the command. */
     public record Reply(List<GroupView> groups) {}
 
     /**
@@ -42,6 +42,11 @@ public record ViewGroups(Optional<String> groupId) implements GroupCommand<ViewG
             members = List.copyOf(members);
             positions = List.copyOf(positions);
             rebalances = List.copyOf(rebalances);
+        }
+
+        /** The cost of monitoring the group, in partitions. */
+        public int weight() {
+            return 4 + members.size() + positions.size();
         }
     }
 

@@ -1,5 +1,6 @@
 package io.millrace.coordinator.group.migration;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.millrace.coordinator.group.classic.ClassicGroup;
 import io.millrace.coordinator.group.consumer.ConsumerGroup;
 import io.millrace.coordinator.group.event.ConsumerGroupEvent;
@@ -13,9 +14,13 @@ import io.millrace.coordinator.group.shared.GroupLookup;
 import io.millrace.coordinator.group.streams.StreamsGroup;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * Every group of one shard, with its offsets: the durable state, changed by {@link #apply} only. Owned by the worker of its
@@ -26,44 +31,69 @@ import java.util.Optional;
 public final class Groups implements GroupLookup {
     private final Map<String, Group> byId = new LinkedHashMap<>();
     private final CommittedOffsets offsets = new CommittedOffsets();
+    private final Set<String> changed = new LinkedHashSet<>();
 
     public void apply(GroupEvent event) {
         if (event instanceof GroupEvent.OffsetCommitted committed) {
-            byId.computeIfAbsent(committed.groupId(), ClassicGroup::new);
-            offsets.put(committed.groupId(), committed.partition(), committed.committed());
+            offsets.put(holderOfOffsets(committed.groupId()), committed.partition(), committed.committed());
         } else if (event instanceof GroupEvent.TransactionalOffsetCommitted pending) {
-            byId.computeIfAbsent(pending.groupId(), ClassicGroup::new);
             offsets.putPending(
                     pending.producerId(),
                     pending.producerEpoch(),
-                    pending.groupId(),
+                    holderOfOffsets(pending.groupId()),
                     pending.partition(),
                     pending.committed());
         } else if (event instanceof GroupEvent.TransactionEnded ended) {
             offsets.endTransaction(ended.producerId(), ended.coordinatorEpoch(), ended.commit())
-                    .forEach(groupId -> byId.computeIfAbsent(groupId, ClassicGroup::new));
+                    .forEach(ended.commit() ? this::holderOfOffsets : this::touch);
         } else if (event instanceof GroupEvent.OffsetForgotten forgotten) {
+            touch(forgotten.groupId());
             offsets.remove(forgotten.groupId(), forgotten.partition());
         } else if (event instanceof GroupEvent.ClassicGroupStored stored) {
             classicOrNew(stored.groupId()).restore(stored.snapshot());
         } else if (event instanceof GroupEvent.ClassicGroupForgotten forgotten) {
-            byId.remove(forgotten.groupId());
+            remove(forgotten.groupId());
         } else if (event instanceof ConsumerGroupEvent.GroupForgotten forgotten) {
-            byId.remove(forgotten.groupId());
+            remove(forgotten.groupId());
         } else if (event instanceof ConsumerGroupEvent consumer) {
             consumerOrNew(consumer.groupId()).apply(consumer);
         } else if (event instanceof ShareGroupEvent.GroupForgotten forgotten) {
-            byId.remove(forgotten.groupId());
+            remove(forgotten.groupId());
         } else if (event instanceof ShareGroupEvent share) {
             shareToJoin(share.groupId()).apply(share);
         } else if (event instanceof StreamsGroupEvent.GroupForgotten forgotten) {
-            byId.remove(forgotten.groupId());
+            remove(forgotten.groupId());
         } else if (event instanceof StreamsGroupEvent streams) {
             streamsToJoin(streams.groupId()).apply(streams);
         }
     }
 
+    /** Creates the group if necessary, and returns its own instance of the ID so that the string is held once. */
+    @CanIgnoreReturnValue
+    private String holderOfOffsets(String groupId) {
+        touch(groupId);
+        return byId.computeIfAbsent(groupId, ClassicGroup::new).groupId();
+    }
+
+    private void remove(String groupId) {
+        touch(groupId);
+        byId.remove(groupId);
+    }
+
+    /** Records that a group may have been created, changed or removed. Events do this themselves; a change of soft state does not. */
+    public void touch(String groupId) {
+        changed.add(groupId);
+    }
+
+    /** Reports the IDs of the groups that were touched since the last call. */
+    public void drainChanged(Consumer<String> listener) {
+        for (Iterator<String> ids = changed.iterator(); ids.hasNext(); ids.remove()) {
+            listener.accept(ids.next());
+        }
+    }
+
     private ClassicGroup classicOrNew(String groupId) {
+        touch(groupId);
         if (byId.get(groupId) instanceof ClassicGroup group) {
             return group;
         }
@@ -74,6 +104,7 @@ public final class Groups implements GroupLookup {
 
     /** A classic group of the same name only kept offsets: they are not in it, so it can be replaced. */
     private ConsumerGroup consumerOrNew(String groupId) {
+        touch(groupId);
         if (byId.get(groupId) instanceof ConsumerGroup group) {
             return group;
         }
@@ -114,6 +145,7 @@ public final class Groups implements GroupLookup {
 
     /** The group of somebody who joins: as it is, or a new one without anything durable. */
     public StreamsGroup streamsToJoin(String groupId) {
+        touch(groupId);
         return streams(groupId).orElseGet(() -> {
             StreamsGroup group = new StreamsGroup(groupId);
             byId.put(groupId, group);
@@ -128,6 +160,7 @@ public final class Groups implements GroupLookup {
 
     /** The group of somebody who joins: as it is, or a new one without anything durable. */
     public ShareGroup shareToJoin(String groupId) {
+        touch(groupId);
         return share(groupId).orElseGet(() -> {
             ShareGroup group = new ShareGroup(groupId);
             byId.put(groupId, group);

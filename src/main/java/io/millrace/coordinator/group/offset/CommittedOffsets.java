@@ -1,16 +1,20 @@
 package io.millrace.coordinator.group.offset;
 
+import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
+import io.millrace.coordinator.HeapSizes;
 import io.millrace.coordinator.group.event.CommittedOffset;
 import io.millrace.coordinator.group.offset.PendingOffsets.Place;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 
 /**
  * The positions that groups have committed, and those that wait for the end of a transaction. Owned by the worker of its
@@ -20,52 +24,59 @@ import java.util.Set;
  * applied meanwhile, for a position must not move back to an older decision.
  */
 public final class CommittedOffsets {
-    private final Map<String, Map<TopicPartition, Numbered>> committed = new HashMap<>();
-    private final PendingOffsets<Numbered> pending = new PendingOffsets<>();
-    private long applied;
-
-    private record Numbered(CommittedOffset offset, long number) {}
+    private final Map<String, OffsetTable> committed = new HashMap<>();
+    private final TopicRefs topics = new TopicRefs();
+    private final PendingOffsets pending = new PendingOffsets();
+    private long tableBytes;
 
     public void put(String groupId, TopicPartition partition, CommittedOffset offset) {
-        committed
-                .computeIfAbsent(groupId, unused -> new LinkedHashMap<>())
-                .put(partition, new Numbered(offset, applied++));
+        pending.supersede(groupId, partition);
+        store(groupId, partition, offset);
+    }
+
+    private void store(String groupId, TopicPartition partition, CommittedOffset offset) {
+        OffsetTable table = committed.get(groupId);
+        if (table == null) {
+            table = new OffsetTable(topics);
+            committed.put(groupId, table);
+        } else {
+            tableBytes -= table.heapBytes();
+        }
+        table.put(partition, offset);
+        tableBytes += table.heapBytes();
     }
 
     public void remove(String groupId, TopicPartition partition) {
-        Map<TopicPartition, Numbered> ofGroup = committed.get(groupId);
-        if (ofGroup != null) {
-            ofGroup.remove(partition);
-            if (ofGroup.isEmpty()) {
+        OffsetTable table = committed.get(groupId);
+        if (table != null) {
+            tableBytes -= table.heapBytes();
+            table.remove(partition);
+            if (table.size() == 0) {
                 committed.remove(groupId);
+            } else {
+                tableBytes += table.heapBytes();
             }
         }
         pending.forget(new Place(groupId, partition));
     }
 
-    /** Keeps a position until the producer's transaction ends. */
+    /** Keeps an offset until the producer's transaction ends. */
     public void putPending(
             long producerId, short producerEpoch, String groupId, TopicPartition partition, CommittedOffset offset) {
-        pending.put(producerId, producerEpoch, new Place(groupId, partition), new Numbered(offset, applied++));
+        pending.put(producerId, producerEpoch, new Place(groupId, partition), offset);
     }
 
     /**
-     * Ends a producer's transaction: its positions count, or never were.
+     * Ends a producer's transaction: its offsets are committed or dropped.
      *
-     * @return the groups that have positions of it now
+     * @return the groups that it had offsets for
      */
     public Set<String> endTransaction(long producerId, int coordinatorEpoch, boolean commit) {
-        Map<Place, Numbered> positions = pending.end(producerId, coordinatorEpoch);
-        Set<String> groupIds = new LinkedHashSet<>();
-        if (commit) {
-            positions.forEach((where, position) -> {
-                groupIds.add(where.groupId());
-                committed
-                        .computeIfAbsent(where.groupId(), unused -> new LinkedHashMap<>())
-                        .merge(where.partition(), position, (old, now) -> old.number() > now.number() ? old : now);
-            });
-        }
-        return groupIds;
+        return pending.end(
+                producerId,
+                coordinatorEpoch,
+                commit,
+                (place, offset) -> store(place.groupId(), place.partition(), offset));
     }
 
     /** Epoch in which a producer has a transaction with positions open; empty when it has none. */
@@ -79,29 +90,65 @@ public final class CommittedOffsets {
     }
 
     public Optional<CommittedOffset> find(String groupId, TopicPartition partition) {
-        return Optional.ofNullable(committed.getOrDefault(groupId, Map.of()).get(partition))
-                .map(Numbered::offset);
+        OffsetTable table = committed.get(groupId);
+        return table == null ? Optional.empty() : table.find(partition);
     }
 
-    /** Every committed position of a group; a copy. */
+    /** Every committed offset of a group; a copy. */
     public Map<TopicPartition, CommittedOffset> ofGroup(String groupId) {
         Map<TopicPartition, CommittedOffset> copy = new LinkedHashMap<>();
-        committed
-                .getOrDefault(groupId, Map.of())
-                .forEach((partition, numbered) -> copy.put(partition, numbered.offset()));
-        return Collections.unmodifiableMap(copy);
+        forEach(groupId, topic -> true, copy::put);
+        return copy;
     }
 
-    /** Partitions for which a group has a position, or will have one if a transaction commits; a copy. */
+    /** Visits the committed offsets of a group in some topics. The action must not change any offset. */
+    void forEach(String groupId, Predicate<String> ofTopics, BiConsumer<TopicPartition, CommittedOffset> action) {
+        OffsetTable table = committed.get(groupId);
+        if (table != null) {
+            table.forEach(ofTopics, action);
+        }
+    }
+
+    /** Partitions for which a group has an offset, or will have one if a transaction commits; a copy. */
     public Set<TopicPartition> partitionsOf(String groupId) {
-        Set<TopicPartition> partitions =
-                new LinkedHashSet<>(committed.getOrDefault(groupId, Map.of()).keySet());
-        partitions.addAll(pending.of(groupId));
+        return partitionsOf(groupId, topic -> true);
+    }
+
+    Set<TopicPartition> partitionsOf(String groupId, Predicate<String> ofTopics) {
+        Set<TopicPartition> partitions = new LinkedHashSet<>();
+        forEach(groupId, ofTopics, (partition, offset) -> partitions.add(partition));
+        pending.of(groupId).stream()
+                .filter(partition -> ofTopics.test(partition.topic()))
+                .forEach(partitions::add);
         return partitions;
     }
 
+    /** The number of committed offsets of a group. */
+    int count(String groupId) {
+        OffsetTable table = committed.get(groupId);
+        return table == null ? 0 : table.size();
+    }
+
+    /** Whether any group has a committed offset for this topic, or for a topic of this name whose ID is not known. */
+    boolean refersTo(String topic, TopicId topicId) {
+        return topics.contains(topic, topicId) || topics.contains(topic, TopicId.ZERO);
+    }
+
+    Set<String> groupsWithPending() {
+        return pending.groupIds();
+    }
+
+    List<CommittedOffset> pending(String groupId, TopicPartition partition) {
+        return pending.of(groupId, partition);
+    }
+
+    /** The estimated heap that all offsets of the shard hold. */
+    public long heapBytes() {
+        return tableBytes + (long) committed.size() * HeapSizes.MAP_ENTRY + topics.heapBytes() + pending.heapBytes();
+    }
+
     boolean hasPending(String groupId, TopicPartition partition) {
-        return pending.has(new Place(groupId, partition));
+        return pending.has(groupId, partition);
     }
 
     boolean hasPending(String groupId) {

@@ -7,7 +7,6 @@ import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.ReplyToken;
 import io.millrace.coordinator.Turn;
 import io.millrace.coordinator.group.command.DeleteGroup;
-import io.millrace.coordinator.group.command.ForgetPartitions;
 import io.millrace.coordinator.group.command.OffsetCommit;
 import io.millrace.coordinator.group.command.OffsetDelete;
 import io.millrace.coordinator.group.command.OffsetFetch;
@@ -181,20 +180,6 @@ public final class OffsetDecisions {
         }
         forget(group.groupId(), partition, turn);
         return Optional.empty();
-    }
-
-    public void forget(ForgetPartitions forget, ReplyToken<ForgetPartitions.Reply> replyTo, Turn<GroupEvent> turn) {
-        int count = 0;
-        for (Group group : groups.all()) {
-            for (ForgetPartitions.Deleted deleted : forget.partitions()) {
-                boolean ofAnother = offsets.find(group.groupId(), deleted.partition())
-                        .filter(committed -> !committed.topicId().equals(TopicId.ZERO)
-                                && !committed.topicId().equals(deleted.topicId()))
-                        .isPresent();
-                count += !ofAnother && forget(group.groupId(), deleted.partition(), turn) ? 1 : 0;
-            }
-        }
-        turn.answer(replyTo, new ForgetPartitions.Reply(count));
     }
 
     public void deleteGroup(DeleteGroup delete, ReplyToken<DeleteGroup.Reply> replyTo, Turn<GroupEvent> turn) {

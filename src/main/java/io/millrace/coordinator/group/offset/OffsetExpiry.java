@@ -8,21 +8,45 @@ import io.millrace.coordinator.group.shared.Group;
 import io.millrace.coordinator.group.shared.GroupLookup;
 import io.millrace.coordinator.group.shared.GroupSettings;
 import io.millrace.coordinator.group.shared.GroupTimer;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
+import java.util.TreeSet;
 
 /**
- * Forgets positions that were of no use for {@code offsets.retention.minutes} (KIP-211), and groups that have neither
- * members nor positions any more. Works in slices so that a shard full of old groups does not stand still. Stateless but
- * for what it is given.
+ * Deletes offsets that were unused for {@code offsets.retention.minutes} (KIP-211), and groups that have neither members nor
+ * offsets any more. Owned by its coordinator.
+ *
+ * <p>A check examines the groups that are in use, have changed, or have an offset that is due. An abandoned group is not examined
+ * again until its first offset expires. Checks run in slices, so that requests are served in between.
  */
 public final class OffsetExpiry {
+
     /** Events in one slice; what is left follows at once, in a turn of its own. */
     public static final int SLICE_EVENTS = 1_000;
+
+    /** A slice also ends after it has examined this many offsets and groups. */
+    private static final int SLICE_EXAMINED = 20_000;
+
+    /** The due time of a group that has changed. It is before every check. */
+    private static final long CHANGED = Long.MIN_VALUE;
+
+    private static final long NEVER = Long.MAX_VALUE;
 
     private final GroupSettings.Offsets settings;
     private final GroupLookup groups;
     private final CommittedOffsets offsets;
+    private final Map<String, Due> dueByGroup = new HashMap<>();
+    private final NavigableSet<Due> schedule =
+            new TreeSet<>(Comparator.comparingLong(Due::atMs).thenComparing(Due::groupId));
+
+    /** When the check that is in progress began; {@link #NEVER} between checks. */
+    private long checkBeganMs = NEVER;
+
+    private record Due(long atMs, String groupId) {}
 
     public OffsetExpiry(GroupSettings.Offsets settings, GroupLookup groups, CommittedOffsets offsets) {
         this.settings = settings;
@@ -30,55 +54,87 @@ public final class OffsetExpiry {
         this.offsets = offsets;
     }
 
+    /** Has a group examined by the next check. */
+    public void changed(Group group) {
+        // A check in progress must end even if groups keep changing.
+        long atMs = checkBeganMs == NEVER ? CHANGED : checkBeganMs + 1;
+        Due due = dueByGroup.get(group.groupId());
+        if (due == null || due.atMs() > atMs) {
+            reschedule(group.groupId(), atMs);
+        }
+    }
+
+    public void removed(String groupId) {
+        Due due = dueByGroup.remove(groupId);
+        if (due != null) {
+            schedule.remove(due);
+        }
+    }
+
+    private void reschedule(String groupId, long atMs) {
+        removed(groupId);
+        Due due = new Due(atMs, groupId);
+        dueByGroup.put(groupId, due);
+        schedule.add(due);
+    }
+
+    /** Runs one slice of a check. */
     public void run(Turn<GroupEvent> turn) {
-        int budget = SLICE_EVENTS;
-        for (Group group : List.copyOf(groups.all())) {
-            if (budget > 0) {
-                budget -= expire(group, budget, turn);
+        checkBeganMs = Math.min(checkBeganMs, turn.nowMs());
+        int events = 0;
+        int examined = 0;
+        while (!schedule.isEmpty() && schedule.first().atMs() <= checkBeganMs) {
+            if (events >= SLICE_EVENTS || examined >= SLICE_EXAMINED) {
+                turn.schedule(new GroupTimer.OffsetExpiry(), 0);
+                return;
             }
+            String groupId = schedule.first().groupId();
+            examined += 1 + offsets.count(groupId);
+            events += expire(groups.byId(groupId).orElseThrow(), SLICE_EVENTS - events, turn);
         }
-        if (budget > 0) {
-            scheduleNext(turn);
-        } else {
-            turn.schedule(new GroupTimer.OffsetExpiry(), 0);
-        }
+        checkBeganMs = NEVER;
+        scheduleNext(turn);
     }
 
     public void scheduleNext(Turn<GroupEvent> turn) {
         turn.schedule(new GroupTimer.OffsetExpiry(), settings.retentionCheckIntervalMs());
     }
 
+    /** Returns the number of events. The group stays due if more of its offsets have expired than the budget allows. */
     private int expire(Group group, int budget, Turn<GroupEvent> turn) {
         String groupId = group.groupId();
-        int emitted = 0;
-        boolean keepsAny = offsets.hasPending(groupId);
-        for (Map.Entry<TopicPartition, CommittedOffset> entry :
-                offsets.ofGroup(groupId).entrySet()) {
-            if (emitted < budget && isExpired(group, entry.getKey(), entry.getValue(), turn.nowMs())) {
-                turn.emit(new GroupEvent.OffsetForgotten(groupId, entry.getKey()));
-                emitted++;
-            } else {
-                keepsAny = true;
-            }
+        Map<String, Boolean> subscribed = new HashMap<>();
+        List<TopicPartition> expired = new ArrayList<>();
+        long[] nextMs = {NEVER};
+        offsets.forEach(
+                groupId, topic -> !subscribed.computeIfAbsent(topic, group::isSubscribedTo), (partition, committed) -> {
+                    long expiresMs = offsets.hasPending(groupId, partition) ? NEVER : expiresMs(group, committed);
+                    if (expiresMs <= turn.nowMs()) {
+                        expired.add(partition);
+                    } else {
+                        nextMs[0] = Math.min(nextMs[0], expiresMs);
+                    }
+                });
+        expired.stream()
+                .limit(budget)
+                .forEach(partition -> turn.emit(new GroupEvent.OffsetForgotten(groupId, partition)));
+        if (expired.size() > budget) {
+            return budget;
         }
-        if (!keepsAny && group.isAbandoned()) {
-            List<GroupEvent> forgetting = group.forgetting();
-            forgetting.forEach(turn::emit);
-            emitted += forgetting.size();
+        // What a group in use subscribes to can change without an event, when a regular expression matches other
+        // topics.
+        reschedule(groupId, group.isAbandoned() ? nextMs[0] : checkBeganMs + 1);
+        if (offsets.count(groupId) > 0 || offsets.hasPending(groupId) || !group.isAbandoned()) {
+            return expired.size();
         }
-        return emitted;
+        List<GroupEvent> forgetting = group.forgetting();
+        forgetting.forEach(turn::emit);
+        return expired.size() + forgetting.size();
     }
 
-    private boolean isExpired(Group group, TopicPartition partition, CommittedOffset committed, long nowMs) {
-        if (group.isSubscribedTo(partition.topic()) || offsets.hasPending(group.groupId(), partition)) {
-            return false;
-        }
-        if (committed.expireTimestampMs().isPresent()) {
-            return group.unusedSinceMs(committed).isPresent()
-                    && nowMs >= committed.expireTimestampMs().get();
-        }
+    private long expiresMs(Group group, CommittedOffset committed) {
         return group.unusedSinceMs(committed)
-                .map(sinceMs -> nowMs - sinceMs >= settings.retentionMs())
-                .orElse(false);
+                .map(sinceMs -> committed.expireTimestampMs().orElse(sinceMs + settings.retentionMs()))
+                .orElse(NEVER);
     }
 }

@@ -1,94 +1,179 @@
 package io.millrace.coordinator.group.offset;
 
 import io.millrace.common.TopicPartition;
+import io.millrace.coordinator.HeapSizes;
+import io.millrace.coordinator.group.event.CommittedOffset;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.BiConsumer;
 
-/**
- * Positions committed in transactions that have not ended. Owned by the worker of its shard.
- *
- * @param <P> what is kept of a position
- */
-final class PendingOffsets<P> {
+/** Offsets committed in transactions that have not ended. Owned by the worker of its shard. */
+final class PendingOffsets {
+
+    /** One pending offset without its strings. */
+    private static final int OFFSET_BYTES = 380;
+
+    /** An open transaction, or a group that has pending offsets. */
+    private static final int HOLDER_BYTES = 240;
+
+    private static final int ENDED_BYTES = 88;
+
     /** Producers whose coordinator's epoch is remembered after their last transaction; the oldest is forgotten first. */
     private static final int MAX_ENDED = 10_000;
 
-    private final Map<Long, Open<P>> byProducer = new HashMap<>();
-    /** How many open transactions hold a position, by group and partition. */
-    private final Map<String, Map<TopicPartition, Integer>> counts = new HashMap<>();
+    private final Map<Long, Open> byProducer = new HashMap<>();
+
+    /** The pending offsets by group and partition, oldest first. */
+    private final Map<String, Map<TopicPartition, List<Pending>>> byGroup = new HashMap<>();
 
     private final Map<Long, Integer> coordinatorEpochs = new LinkedHashMap<>();
+    private long offsetBytes;
 
-    /** Where a position belongs. */
+    /** Where an offset belongs. */
     record Place(String groupId, TopicPartition partition) {}
 
-    /** One open transaction; it is open until its end, even when no position of it is left. */
-    private record Open<P>(short producerEpoch, Map<Place, P> positions) {}
+    /** One open transaction; it is open until its end, even when no offset of it is left. */
+    private record Open(short producerEpoch, Map<Place, Pending> offsets) {}
 
-    void put(long producerId, short producerEpoch, Place place, P position) {
-        Open<P> open = byProducer.computeIfAbsent(producerId, id -> new Open<>(producerEpoch, new LinkedHashMap<>()));
-        if (open.positions().put(place, position) == null) {
-            counts.computeIfAbsent(place.groupId(), id -> new HashMap<>()).merge(place.partition(), 1, Integer::sum);
+    private static final class Pending {
+
+        private final Open transaction;
+        private final CommittedOffset offset;
+
+        /** Whether an offset that was written later has become the committed one. */
+        private boolean superseded;
+
+        private Pending(Open transaction, CommittedOffset offset) {
+            this.transaction = transaction;
+            this.offset = offset;
         }
     }
 
-    /** Ends a transaction and hands out its positions, in the order in which they came. */
-    Map<Place, P> end(long producerId, int coordinatorEpoch) {
-        coordinatorEpochs.remove(producerId); // So that it stands behind the others again.
+    static long heapBytes(Place place, String metadata) {
+        return OFFSET_BYTES
+                + HeapSizes.of(place.groupId())
+                + HeapSizes.of(place.partition().topic())
+                + HeapSizes.of(metadata);
+    }
+
+    void put(long producerId, short producerEpoch, Place place, CommittedOffset offset) {
+        Open open = byProducer.computeIfAbsent(producerId, id -> new Open(producerEpoch, new LinkedHashMap<>()));
+        Pending pending = new Pending(open, offset);
+        Pending replaced = open.offsets().put(place, pending);
+        if (replaced != null) {
+            unlist(place, replaced);
+        }
+        byGroup.computeIfAbsent(place.groupId(), id -> new HashMap<>())
+                .computeIfAbsent(place.partition(), partition -> new ArrayList<>(1))
+                .add(pending);
+        offsetBytes += heapBytes(place, offset.metadata());
+    }
+
+    /** Records that a plain commit came after everything that is pending for a partition. */
+    void supersede(String groupId, TopicPartition partition) {
+        listed(groupId, partition).forEach(pending -> pending.superseded = true);
+    }
+
+    /**
+     * Ends a transaction.
+     *
+     * @param committed receives the offsets that are committed now, in the order in which they came
+     * @return the groups that the transaction had offsets for
+     */
+    Set<String> end(
+            long producerId, int coordinatorEpoch, boolean commit, BiConsumer<Place, CommittedOffset> committed) {
+        coordinatorEpochs.remove(producerId); // So that it is the newest entry.
         coordinatorEpochs.put(producerId, coordinatorEpoch);
         if (coordinatorEpochs.size() > MAX_ENDED) {
             coordinatorEpochs.remove(coordinatorEpochs.keySet().iterator().next());
         }
-        Open<P> open = byProducer.remove(producerId);
+        Open open = byProducer.remove(producerId);
         if (open == null) {
-            return Map.of();
+            return Set.of();
         }
-        open.positions().keySet().forEach(this::uncount);
-        return open.positions();
+        Set<String> groupIds = new LinkedHashSet<>();
+        open.offsets().forEach((place, pending) -> {
+            groupIds.add(place.groupId());
+            if (commit && !pending.superseded) {
+                List<Pending> all = listed(place.groupId(), place.partition());
+                all.subList(0, all.indexOf(pending)).forEach(older -> older.superseded = true);
+                committed.accept(place, pending.offset);
+            }
+            unlist(place, pending);
+        });
+        return groupIds;
     }
 
     /** Forgets what transactions hold for a place. */
     void forget(Place place) {
-        if (has(place)) {
-            byProducer.values().forEach(open -> {
-                if (open.positions().remove(place) != null) {
-                    uncount(place);
-                }
-            });
+        for (Pending pending : List.copyOf(listed(place.groupId(), place.partition()))) {
+            pending.transaction.offsets().remove(place);
+            unlist(place, pending);
         }
     }
 
-    private void uncount(Place place) {
-        counts.computeIfPresent(place.groupId(), (id, ofGroup) -> {
-            ofGroup.computeIfPresent(place.partition(), (partition, count) -> count == 1 ? null : count - 1);
+    private void unlist(Place place, Pending pending) {
+        offsetBytes -= heapBytes(place, pending.offset.metadata());
+        byGroup.computeIfPresent(place.groupId(), (id, ofGroup) -> {
+            ofGroup.computeIfPresent(place.partition(), (partition, all) -> {
+                all.remove(pending);
+                return all.isEmpty() ? null : all;
+            });
             return ofGroup.isEmpty() ? null : ofGroup;
         });
     }
 
-    boolean has(Place place) {
-        return counts.getOrDefault(place.groupId(), Map.of()).containsKey(place.partition());
+    private List<Pending> listed(String groupId, TopicPartition partition) {
+        return byGroup.getOrDefault(groupId, Map.of()).getOrDefault(partition, List.of());
     }
 
-    /** Partitions of a group for which transactions hold positions; a copy. */
+    /** What transactions hold for a partition, oldest first. */
+    List<CommittedOffset> of(String groupId, TopicPartition partition) {
+        return listed(groupId, partition).stream()
+                .map(pending -> pending.offset)
+                .toList();
+    }
+
+    boolean has(String groupId, TopicPartition partition) {
+        return !listed(groupId, partition).isEmpty();
+    }
+
+    /** Partitions of a group for which transactions hold offsets; a view. */
     Set<TopicPartition> of(String groupId) {
-        return Set.copyOf(counts.getOrDefault(groupId, Map.of()).keySet());
+        return Collections.unmodifiableSet(
+                byGroup.getOrDefault(groupId, Map.of()).keySet());
+    }
+
+    /** The groups for which transactions hold offsets; a view. */
+    Set<String> groupIds() {
+        return Collections.unmodifiableSet(byGroup.keySet());
     }
 
     boolean has(String groupId) {
-        return counts.containsKey(groupId);
+        return byGroup.containsKey(groupId);
     }
 
     /** Epoch in which a producer has a transaction open here; empty when it has none. */
     OptionalInt epoch(long producerId) {
-        Open<P> open = byProducer.get(producerId);
+        Open open = byProducer.get(producerId);
         return open == null ? OptionalInt.empty() : OptionalInt.of(open.producerEpoch());
     }
 
     /** Epoch of the coordinator that ended a producer's last transaction here, or -1. */
     int coordinatorEpoch(long producerId) {
         return coordinatorEpochs.getOrDefault(producerId, -1);
+    }
+
+    long heapBytes() {
+        return offsetBytes
+                + (long) (byProducer.size() + byGroup.size()) * HOLDER_BYTES
+                + (long) coordinatorEpochs.size() * ENDED_BYTES;
     }
 }

@@ -220,6 +220,11 @@ public final class ShareGroup implements Group {
         return Optional.of(committed.commitTimestampMs());
     }
 
+    @Override
+    public boolean hasMembers() {
+        return !members.isEmpty();
+    }
+
     /** Its positions are kept elsewhere, so it stays until somebody deletes it. */
     @Override
     public boolean isAbandoned() {

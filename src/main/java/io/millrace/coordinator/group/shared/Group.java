@@ -47,4 +47,9 @@ public interface Group {
     List<GroupEvent> forgetting();
 
     RebalanceLog history();
+
+    /** Whether it has members, or clients that are about to become members. */
+    default boolean hasMembers() {
+        return !isAbandoned();
+    }
 }

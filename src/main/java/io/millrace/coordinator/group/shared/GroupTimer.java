@@ -21,4 +21,7 @@ public sealed interface GroupTimer extends TimerKey {
 
     /** Time to look for offsets that nobody wants any more. */
     record OffsetExpiry() implements GroupTimer {}
+
+    /** The next slice of offsets of deleted topics is to be deleted. */
+    record DeletedTopics() implements GroupTimer {}
 }

@@ -17,7 +17,7 @@ public final class RebalanceLog {
     static final int MAX_REBALANCES = 50;
     static final int MAX_REASONS = 20;
 
-    private final Deque<Rebalance> finished = new ArrayDeque<>();
+    private final Deque<Rebalance> finished = new ArrayDeque<>(0);
     private final List<String> reasons = new ArrayList<>();
     private @Nullable String trouble;
     private long beganMs;

@@ -18,7 +18,7 @@ public record GroupAlert(Kind kind, String groupId, String message, long raisedM
         /** Retention has taken records that were not consumed, or is about to. */
         DATA_LOSS("data-loss"),
 
-        /** Nobody consumes, because all wait for a member that does not join again. */
+        /** The group has members but makes no progress: they wait for one that does not rejoin, or do not commit. */
         STANDSTILL("standstill"),
 
         /** The group has to rebalance again and again because members are lost or too slow. */

@@ -5,90 +5,104 @@ import io.millrace.coordinator.group.watch.Hysteresis.Level;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
-import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
- * The alerts about the groups that one node coordinates. Owned by whoever watches; fed with one look after the other, each at all
- * of the groups. Grows with the groups: four conditions for each, and a forecast for each of their partitions.
+ * The alerts about the groups that one node coordinates. Owned by the monitor. Holds a condition of each kind for every group that it
+ * has observed, and a forecast for each of their partitions.
+ *
+ * <p>Abandoned groups must not bury the alerts that matter. A group without members raises an alert only while fewer than a limit of
+ * that kind are raised. The limit is higher for a group that has lost its members than for one that was never seen with any.
  */
 public final class GroupAlerts {
+
+    static final int MAX_OF_ABANDONED_GROUPS = 100;
+    static final int MAX_OF_EMPTIED_GROUPS = 500;
+
     private final AlertRules rules;
     private final Map<String, WatchedGroup> groups = new HashMap<>();
+    private final Map<Kind, Map<String, GroupAlert>> standing = new EnumMap<>(Kind.class);
+    private final List<GroupAlert> raised = new ArrayList<>();
+    private final List<GroupAlert> cleared = new ArrayList<>();
 
     public GroupAlerts(AlertRules rules) {
         this.rules = rules;
     }
 
-    /** What one look has changed, and all that is raised after it. Immutable. */
+    /** The alerts that were raised and cleared, and all that are raised now. Immutable. */
     public record Changes(List<GroupAlert> raised, List<GroupAlert> cleared, List<GroupAlert> standing) {}
 
-    /** Takes one look at all groups in; whatever is raised for a group that is not among them is cleared. */
-    public Changes observe(List<GroupLag> looks, long nowMs) {
-        List<GroupAlert> raised = new ArrayList<>();
-        List<GroupAlert> cleared = new ArrayList<>();
-        Set<String> there = looks.stream().map(GroupLag::groupId).collect(Collectors.toSet());
-        groups.forEach((groupId, group) -> {
-            if (!there.contains(groupId)) {
-                cleared.addAll(group.alerts.values());
-            }
-        });
-        groups.keySet().retainAll(there);
-        for (GroupLag look : looks) {
-            WatchedGroup group = groups.computeIfAbsent(look.groupId(), id -> new WatchedGroup(rules));
-            for (GroupFinding finding : group.findings.of(look, nowMs)) {
-                judge(group, look.groupId(), finding, nowMs, raised, cleared);
-            }
+    /** Evaluates one check of a group. */
+    public void observe(GroupLag look, long nowMs) {
+        WatchedGroup group = groups.computeIfAbsent(look.groupId(), id -> new WatchedGroup(rules));
+        boolean hasMembers = !look.view().members().isEmpty();
+        group.hadMembers |= hasMembers;
+        int limit = hasMembers ? Integer.MAX_VALUE : group.hadMembers ? MAX_OF_EMPTIED_GROUPS : MAX_OF_ABANDONED_GROUPS;
+        for (GroupFinding finding : group.findings.of(look, nowMs)) {
+            boolean isRaised = group.condition(finding.kind(), rules).observe(finding.level(), nowMs);
+            judge(look.groupId(), finding, isRaised, limit, nowMs);
         }
-        List<GroupAlert> standing = groups.values().stream()
-                .flatMap(group -> group.alerts.values().stream())
-                .toList();
-        return new Changes(raised, cleared, standing);
     }
 
-    private static void judge(
-            WatchedGroup group,
-            String groupId,
-            GroupFinding finding,
-            long nowMs,
-            List<GroupAlert> raised,
-            List<GroupAlert> cleared) {
+    private void judge(String groupId, GroupFinding finding, boolean isRaised, int limit, long nowMs) {
         Kind kind = finding.kind();
-        @Nullable GroupAlert before = group.alerts.get(kind);
-        boolean isRaised = group.condition(kind).observe(finding.level(), nowMs);
+        Map<String, GroupAlert> ofKind = standing.computeIfAbsent(kind, unused -> new LinkedHashMap<>());
+        GroupAlert before = ofKind.get(groupId);
         if (!isRaised && before != null) {
-            group.alerts.remove(kind);
+            ofKind.remove(groupId);
             cleared.add(new GroupAlert(kind, groupId, finding.message(), before.raisedMs()));
-        } else if (isRaised && before == null) {
-            GroupAlert alert = new GroupAlert(kind, groupId, finding.message(), nowMs);
-            group.alerts.put(kind, alert);
-            raised.add(alert);
-        } else if (before != null && finding.level() == Level.BAD) {
-            // While it is well again and only the time has to pass, the alert goes on saying what was wrong.
-            group.alerts.put(kind, new GroupAlert(kind, groupId, finding.message(), before.raisedMs()));
+        } else if (isRaised && finding.level() == Level.BAD && (before != null || ofKind.size() < limit)) {
+            // Only a bad finding sets the message: until the alert is cleared it keeps reporting what was wrong.
+            GroupAlert alert =
+                    new GroupAlert(kind, groupId, finding.message(), before == null ? nowMs : before.raisedMs());
+            ofKind.put(groupId, alert);
+            if (before == null) {
+                raised.add(alert);
+            }
         }
     }
 
-    /** What is remembered of one group between the looks. */
+    /** Clears the alerts of a group and drops its state. */
+    public void forget(String groupId) {
+        if (groups.remove(groupId) != null) {
+            standing.values().stream()
+                    .map(ofKind -> ofKind.remove(groupId))
+                    .filter(Objects::nonNull)
+                    .forEach(cleared::add);
+        }
+    }
+
+    /** Returns the changes since the last call. */
+    public Changes drainChanges() {
+        Changes changes = new Changes(
+                List.copyOf(raised),
+                List.copyOf(cleared),
+                standing.values().stream()
+                        .flatMap(ofKind -> ofKind.values().stream())
+                        .toList());
+        raised.clear();
+        cleared.clear();
+        return changes;
+    }
+
+    /** What is remembered of one group between checks. */
     private static final class WatchedGroup {
+
         private final GroupFindings findings;
         private final Map<Kind, Hysteresis> conditions = new EnumMap<>(Kind.class);
-        private final Map<Kind, GroupAlert> alerts = new EnumMap<>(Kind.class);
+        private boolean hadMembers;
 
         private WatchedGroup(AlertRules rules) {
             findings = new GroupFindings(rules);
-            for (Kind kind : Kind.values()) {
-                long raiseAfterMs = kind == Kind.NO_OWNER ? rules.ownerlessMs() : 0;
-                conditions.put(kind, new Hysteresis(raiseAfterMs, rules.clearAfterMs()));
-            }
         }
 
-        private Hysteresis condition(Kind kind) {
-            return Objects.requireNonNull(conditions.get(kind), "every kind has a condition");
+        private Hysteresis condition(Kind kind, AlertRules rules) {
+            return conditions.computeIfAbsent(
+                    kind,
+                    unused -> new Hysteresis(kind == Kind.NO_OWNER ? rules.ownerlessMs() : 0, rules.clearAfterMs()));
         }
     }
 }

@@ -31,6 +31,7 @@ final class GroupFindings {
     private final Map<TopicPartition, RetentionForecast> forecasts = new HashMap<>();
     private final PoisonSigns poison = new PoisonSigns();
 
+    private final StallDetector stalls;
     private long lookedMs = -1;
     private long lagBefore;
     private double lagPerMs;
@@ -38,6 +39,7 @@ final class GroupFindings {
 
     GroupFindings(AlertRules rules) {
         this.rules = rules;
+        this.stalls = new StallDetector(rules.stalledMs());
     }
 
     /** One finding for each kind. */
@@ -141,9 +143,9 @@ final class GroupFindings {
         List<MemberView> awaited =
                 look.view().members().stream().filter(MemberView::awaited).toList();
         awaitsSinceMs = awaited.isEmpty() ? NEVER : Math.min(awaitsSinceMs, nowMs);
+        GroupFinding stall = stalls.of(look, nowMs);
         if (awaited.isEmpty() || nowMs - awaitsSinceMs < MINUTE_MS) {
-            return new GroupFinding(
-                    Kind.STANDSTILL, Level.GOOD, "Nobody in group " + look.groupId() + " keeps the others waiting.");
+            return stall;
         }
         MemberView first = awaited.get(0);
         String more = awaited.size() > 1 ? " and " + (awaited.size() - 1) + " more" : "";

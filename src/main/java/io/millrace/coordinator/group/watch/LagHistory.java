@@ -6,16 +6,16 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /**
- * The lag of the groups that one node coordinates, as it was at the latest looks. Owned by whoever watches; fed with one look after
- * the other, each at all of the groups.
+ * The lag of the groups that one node coordinates, as it was at the latest looks. Owned by the monitor. A group
+ * has no value for a round in which it was not checked.
  *
  * <p>Bounded: so many looks of so many groups and, over all groups, so many partitions, 8 bytes each. Groups that come when there is
  * no place have no past, and partitions that come then have none of their own but count in the sum of their group.
@@ -27,6 +27,7 @@ public final class LagHistory {
     private final int maxPartitions;
     private final long[] timesMs;
     private final Map<String, Rings> groups = new HashMap<>();
+    private final Set<String> withoutMembers = new LinkedHashSet<>();
     private int partitionCount;
     private long lookCount;
 
@@ -42,7 +43,21 @@ public final class LagHistory {
         private final long[] sum = emptyRing();
         private final Map<TopicPartition, long[]> partitions = new HashMap<>();
 
+        /** The number of rounds that had begun when the rings were last written. */
+        private long written = lookCount;
+
+        /** The rounds since then still hold the values of an earlier lap. */
+        private void clearSkipped() {
+            for (long look = Math.max(written, lookCount - timesMs.length); look < lookCount; look++) {
+                int place = placeOf(look);
+                sum[place] = UNKNOWN;
+                partitions.values().forEach(ring -> ring[place] = UNKNOWN);
+            }
+            written = lookCount;
+        }
+
         private void write(int place, GroupLag look) {
+            clearSkipped();
             sum[place] = look.lag();
             Map<TopicPartition, Long> lags = new HashMap<>();
             look.partitions()
@@ -70,27 +85,48 @@ public final class LagHistory {
         return ring;
     }
 
-    /** Takes one look at all groups in; what is not among them is forgotten. */
-    public void observe(List<GroupLag> looks, long nowMs) {
+    public void beginRound(long nowMs) {
         if (lookCount > 0 && nowMs <= timesMs[placeOf(lookCount - 1)]) {
             forgetAll(); // The clock was set back: a chart needs times that rise.
         }
-        Set<String> there = looks.stream().map(GroupLag::groupId).collect(Collectors.toSet());
-        groups.entrySet().removeIf(group -> {
-            boolean gone = !there.contains(group.getKey());
-            partitionCount -= gone ? group.getValue().partitions.size() : 0;
-            return gone;
-        });
-        int place = placeOf(lookCount++);
-        timesMs[place] = nowMs;
-        for (GroupLag look : looks) {
-            if (groups.size() < maxGroups || groups.containsKey(look.groupId())) {
-                groups.computeIfAbsent(look.groupId(), id -> new Rings()).write(place, look);
+        timesMs[placeOf(lookCount++)] = nowMs;
+    }
+
+    /** Records the lag of a group in the current round. */
+    public void observe(GroupLag look) {
+        if (!look.view().members().isEmpty()) {
+            makeRoom(look);
+        }
+        if (groups.size() < maxGroups || groups.containsKey(look.groupId())) {
+            groups.computeIfAbsent(look.groupId(), id -> new Rings()).write(placeOf(lookCount - 1), look);
+            if (look.view().members().isEmpty()) {
+                withoutMembers.add(look.groupId());
             }
         }
     }
 
+    /** Groups with members take the place of those that have had none for the longest time. */
+    private void makeRoom(GroupLag look) {
+        withoutMembers.remove(look.groupId());
+        Rings known = groups.get(look.groupId());
+        int wantedGroups = known == null ? 1 : 0;
+        int wantedPartitions = look.partitions().size() - (known == null ? 0 : known.partitions.size());
+        boolean fits = look.partitions().size() <= maxPartitions;
+        while (!withoutMembers.isEmpty()
+                && (groups.size() + wantedGroups > maxGroups
+                        || (fits && partitionCount + wantedPartitions > maxPartitions))) {
+            forget(withoutMembers.iterator().next());
+        }
+    }
+
+    public void forget(String groupId) {
+        Rings rings = groups.remove(groupId);
+        withoutMembers.remove(groupId);
+        partitionCount -= rings == null ? 0 : rings.partitions.size();
+    }
+
     private void forgetAll() {
+        withoutMembers.clear();
         groups.clear();
         partitionCount = 0;
         lookCount = 0;
@@ -107,12 +143,12 @@ public final class LagHistory {
             return LagCourse.NONE;
         }
         List<Integer> places = new ArrayList<>();
-        for (long look = Math.max(0, lookCount - timesMs.length); look < lookCount; look++) {
+        for (long look = Math.max(0, lookCount - timesMs.length); look < rings.written; look++) {
             if (rings.sum[placeOf(look)] != UNKNOWN) {
                 places.add(placeOf(look));
             }
         }
-        int latest = placeOf(lookCount - 1);
+        int latest = placeOf(rings.written - 1);
         Map<TopicPartition, List<Optional<Long>>> partitions = new LinkedHashMap<>();
         List<Map.Entry<TopicPartition, long[]>> seen = rings.partitions.entrySet().stream()
                 .filter(ring -> topics.test(ring.getKey().topic()))

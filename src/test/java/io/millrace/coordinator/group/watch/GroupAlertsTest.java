@@ -16,7 +16,7 @@ import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Test;
 
 class GroupAlertsTest {
-    private static final AlertRules RULES = new AlertRules(1_000, 20_000, 3_600_000, 1, 30_000);
+    private static final AlertRules RULES = new AlertRules(1_000, 20_000, 3_600_000, 1, 30_000, Long.MAX_VALUE);
     private static final long STEP_MS = 5_000;
 
     private final GroupAlerts alerts = new GroupAlerts(RULES);
@@ -24,7 +24,12 @@ class GroupAlertsTest {
 
     private GroupAlerts.Changes look(long lag, boolean owned, int rebalances) {
         nowMs += STEP_MS;
-        return alerts.observe(List.of(Looks.look("app", 0, lag, owned, rebalances, nowMs)), nowMs);
+        return round(List.of(Looks.look("app", 0, lag, owned, rebalances, nowMs)), nowMs);
+    }
+
+    private GroupAlerts.Changes round(List<GroupLag> looks, long atMs) {
+        looks.forEach(look -> alerts.observe(look, atMs));
+        return alerts.drainChanges();
     }
 
     @Test
@@ -45,8 +50,7 @@ class GroupAlertsTest {
         Looks.Beginning beginning = new Looks.Beginning(nowMs);
         for (long lag = 100_000; lag > 1_000; lag -= 1_000) {
             nowMs += STEP_MS;
-            assertThat(alerts.observe(List.of(beginning.look("new", lag, nowMs)), nowMs)
-                            .raised())
+            assertThat(round(List.of(beginning.look("new", lag, nowMs)), nowMs).raised())
                     .as("%d left", lag)
                     .isEmpty();
         }
@@ -79,12 +83,11 @@ class GroupAlertsTest {
     void namesTheMemberThatAllOthersWaitForAfterAMinute() {
         for (int look = 0; look < 12; look++) {
             nowMs += STEP_MS;
-            assertThat(alerts.observe(List.of(Looks.waiting(nowMs)), nowMs).raised())
-                    .isEmpty();
+            assertThat(round(List.of(Looks.waiting(nowMs)), nowMs).raised()).isEmpty();
         }
 
         nowMs += STEP_MS;
-        assertThat(alerts.observe(List.of(Looks.waiting(nowMs)), nowMs).raised())
+        assertThat(round(List.of(Looks.waiting(nowMs)), nowMs).raised())
                 .singleElement()
                 .satisfies(alert -> assertThat(alert.message()).contains("all wait for slow at 127.0.0.1"));
     }
@@ -96,19 +99,18 @@ class GroupAlertsTest {
         for (int crash = 0; crash < 6; crash++) {
             nowMs += STEP_MS;
             assertThat(raised).as("after %d", crash).isEmpty();
-            raised.addAll(alerts.observe(List.of(Looks.ownedBy("m-" + crash, 7, 10, nowMs)), nowMs)
+            raised.addAll(round(List.of(Looks.ownedBy("m-" + crash, 7, 10, nowMs)), nowMs)
                     .raised());
         }
         nowMs += STEP_MS;
-        alerts.observe(List.of(Looks.ownedBy("m-6", 8, 10, nowMs)), nowMs);
+        round(List.of(Looks.ownedBy("m-6", 8, 10, nowMs)), nowMs);
         nowMs += RULES.clearAfterMs();
 
         assertThat(raised).singleElement().satisfies(alert -> {
             assertThat(alert.kind()).isEqualTo(Kind.POISON);
             assertThat(alert.message()).contains("offset 7 of orders-0");
         });
-        assertThat(alerts.observe(List.of(Looks.ownedBy("m-6", 8, 10, nowMs)), nowMs)
-                        .cleared())
+        assertThat(round(List.of(Looks.ownedBy("m-6", 8, 10, nowMs)), nowMs).cleared())
                 .extracting(GroupAlert::kind)
                 .containsExactly(Kind.POISON);
     }
@@ -135,7 +137,8 @@ class GroupAlertsTest {
     void clearsWhatIsAboutAGroupThatIsGone() {
         look(5_000, true, 0);
 
-        GroupAlerts.Changes changes = alerts.observe(List.of(), nowMs + STEP_MS);
+        alerts.forget("app");
+        GroupAlerts.Changes changes = alerts.drainChanges();
 
         assertThat(changes.cleared()).hasSize(1);
         assertThat(changes.standing()).isEmpty();

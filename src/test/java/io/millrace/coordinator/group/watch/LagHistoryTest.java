@@ -16,10 +16,39 @@ class LagHistoryTest {
         return Looks.look(groupId, 0, lag, true, 0, 1_000);
     }
 
+    private void round(List<GroupLag> looks, long nowMs) {
+        history.beginRound(nowMs);
+        looks.forEach(history::observe);
+    }
+
+    @Test
+    void hasNoValueForRoundsInWhichAGroupWasNotChecked() {
+        for (int number = 1; number <= 3; number++) {
+            round(List.of(look("g", number)), 1_000L * number);
+        }
+
+        round(List.of(), 4_000);
+        LagCourse skipped = history.of("g", 10, topic -> true);
+        round(List.of(look("g", 5)), 5_000);
+
+        assertThat(skipped.lags()).containsExactly(2L, 3L);
+        assertThat(history.of("g", 10, topic -> true).timesMs()).containsExactly(3_000L, 5_000L);
+    }
+
+    @Test
+    void aGroupWithMembersTakesThePlaceOfAnAbandonedOne() {
+        round(List.of(Looks.abandoned("a", 1, 0, 1_000), Looks.abandoned("b", 1, 0, 1_000)), 1_000);
+
+        round(List.of(look("live", 3)), 2_000);
+
+        assertThat(history.of("live", 10, topic -> true).partitions()).containsOnlyKeys(PARTITION);
+        assertThat(history.of("a", 10, topic -> true)).isEqualTo(LagCourse.NONE);
+    }
+
     @Test
     void remembersTheLatestLooksOldestFirst() {
         for (int number = 1; number <= 5; number++) {
-            history.observe(List.of(look("g", 10L * number)), 1_000L * number);
+            round(List.of(look("g", 10L * number)), 1_000L * number);
         }
 
         LagCourse course = history.of("g", 10, topic -> true);
@@ -32,8 +61,8 @@ class LagHistoryTest {
 
     @Test
     void aGroupThatCameLaterHasNoPastBeforeItCame() {
-        history.observe(List.of(look("early", 1)), 1_000);
-        history.observe(List.of(look("early", 1), look("late", 2)), 2_000);
+        round(List.of(look("early", 1)), 1_000);
+        round(List.of(look("early", 1), look("late", 2)), 2_000);
 
         assertThat(history.of("late", 10, topic -> true).timesMs()).containsExactly(2_000L);
         assertThat(history.of("early", 10, topic -> true).timesMs()).containsExactly(1_000L, 2_000L);
@@ -41,8 +70,9 @@ class LagHistoryTest {
 
     @Test
     void forgetsAGroupThatIsGoneAndGivesItsPlaceToAnother() {
-        history.observe(List.of(look("gone", 1)), 1_000);
-        history.observe(List.of(look("new", 3)), 2_000);
+        round(List.of(look("gone", 1)), 1_000);
+        history.forget("gone");
+        round(List.of(look("new", 3)), 2_000);
 
         assertThat(history.of("gone", 10, topic -> true)).isEqualTo(LagCourse.NONE);
         assertThat(history.of("new", 10, topic -> true).lags()).containsExactly(3L);
@@ -56,8 +86,8 @@ class LagHistoryTest {
         List<GroupLag> looks =
                 IntStream.range(0, 5).mapToObj(number -> look("g" + number, 7)).toList();
 
-        history.observe(looks, 1_000);
-        history.observe(looks, 2_000);
+        round(looks, 1_000);
+        round(looks, 2_000);
 
         List<LagCourse> courses = IntStream.range(0, 5)
                 .mapToObj(number -> history.of("g" + number, 10, topic -> true))
@@ -74,16 +104,16 @@ class LagHistoryTest {
 
     @Test
     void answersNoMorePartitionsThanWanted() {
-        history.observe(List.of(look("g", 1)), 1_000);
+        round(List.of(look("g", 1)), 1_000);
 
         assertThat(history.of("g", 0, topic -> true).partitions()).isEmpty();
     }
 
     @Test
     void beginsAnewWhenTheClockIsSetBack() {
-        history.observe(List.of(look("g", 1)), 5_000);
+        round(List.of(look("g", 1)), 5_000);
 
-        history.observe(List.of(look("g", 2)), 4_000);
+        round(List.of(look("g", 2)), 4_000);
 
         assertThat(history.of("g", 10, topic -> true).timesMs()).containsExactly(4_000L);
     }

@@ -104,4 +104,15 @@ final class Looks {
             return new GroupLag(begun, look.partitions(), nowMs);
         }
     }
+
+    /** A group without members that last committed at {@code committedMs}. */
+    static GroupLag abandoned(String groupId, long lag, long committedMs, long nowMs) {
+        CommittedOffset committed = new CommittedOffset(new TopicId(7, 1), 0, -1, "", committedMs, Optional.empty());
+        PositionView position =
+                new PositionView(new TopicId(7, 1), PARTITION, Optional.of(committed), Optional.empty());
+        GroupView view = new GroupView(groupId, "Empty", "Classic", "", List.of(), List.of(position), 0, List.of());
+        LogView log = new LogView(
+                0, lag, lag, Optional.of(new LogView.Unread(nowMs - 1, Optional.empty(), Optional.empty())));
+        return GroupLag.of(view, Map.of(position, log), nowMs);
+    }
 }

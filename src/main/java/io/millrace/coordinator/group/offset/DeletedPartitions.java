@@ -1,0 +1,126 @@
+package io.millrace.coordinator.group.offset;
+
+import io.millrace.common.TopicId;
+import io.millrace.common.TopicPartition;
+import io.millrace.coordinator.ReplyToken;
+import io.millrace.coordinator.Turn;
+import io.millrace.coordinator.group.command.ForgetPartitions;
+import io.millrace.coordinator.group.event.CommittedOffset;
+import io.millrace.coordinator.group.event.GroupEvent;
+import io.millrace.coordinator.group.shared.Group;
+import io.millrace.coordinator.group.shared.GroupLookup;
+import io.millrace.coordinator.group.shared.GroupTimer;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Deletes the offsets of deleted topics. Works in slices, because one topic can have an offset in every group. A shard without
+ * offsets for the topic does no work. Owned by its coordinator.
+ */
+public final class DeletedPartitions {
+
+    /** A slice ends after it has examined this many offsets and groups. */
+    private static final int SLICE_EXAMINED = 100_000;
+
+    private final GroupLookup groups;
+    private final CommittedOffsets offsets;
+
+    /** Bounded by the topic deletions whose callers wait. */
+    private final Deque<Deletion> deletions = new ArrayDeque<>();
+
+    private static final class Deletion {
+
+        private final ReplyToken<ForgetPartitions.Reply> replyTo;
+        private final Map<TopicPartition, TopicId> partitions = new HashMap<>();
+        private final Set<String> topics = new HashSet<>();
+
+        /** The groups that are still to be examined. Listed when the deletion's first slice runs. */
+        private @Nullable Iterator<String> groupIds;
+
+        private int count;
+
+        private Deletion(ReplyToken<ForgetPartitions.Reply> replyTo) {
+            this.replyTo = replyTo;
+        }
+    }
+
+    public DeletedPartitions(GroupLookup groups, CommittedOffsets offsets) {
+        this.groups = groups;
+        this.offsets = offsets;
+    }
+
+    /** Responds when the last offset is deleted. */
+    public void forget(ForgetPartitions forget, ReplyToken<ForgetPartitions.Reply> replyTo, Turn<GroupEvent> turn) {
+        Deletion deletion = new Deletion(replyTo);
+        boolean anyPending = !offsets.groupsWithPending().isEmpty();
+        for (ForgetPartitions.Deleted deleted : forget.partitions()) {
+            if (anyPending || offsets.refersTo(deleted.partition().topic(), deleted.topicId())) {
+                deletion.partitions.put(deleted.partition(), deleted.topicId());
+                deletion.topics.add(deleted.partition().topic());
+            }
+        }
+        if (deletion.partitions.isEmpty()) {
+            turn.answer(replyTo, new ForgetPartitions.Reply(0));
+        } else {
+            deletions.add(deletion);
+            run(turn);
+        }
+    }
+
+    /** Runs one slice. */
+    public void run(Turn<GroupEvent> turn) {
+        Deletion deletion = deletions.peek();
+        if (deletion == null) {
+            return;
+        }
+        Iterator<String> groupIds =
+                deletion.groupIds == null ? candidates(deletion).iterator() : deletion.groupIds;
+        deletion.groupIds = groupIds;
+        int maxCount = deletion.count + OffsetExpiry.SLICE_EVENTS;
+        int examined = 0;
+        while (groupIds.hasNext() && deletion.count < maxCount && examined < SLICE_EXAMINED) {
+            String groupId = groupIds.next();
+            examined += 1 + offsets.count(groupId);
+            forget(groupId, deletion, turn);
+        }
+        if (!groupIds.hasNext()) {
+            turn.answer(deletions.remove().replyTo, new ForgetPartitions.Reply(deletion.count));
+        }
+        if (!deletions.isEmpty()) {
+            turn.schedule(new GroupTimer.DeletedTopics(), 0);
+        }
+    }
+
+    private List<String> candidates(Deletion deletion) {
+        boolean anyCommitted = deletion.partitions.entrySet().stream()
+                .anyMatch(deleted -> offsets.refersTo(deleted.getKey().topic(), deleted.getValue()));
+        return anyCommitted
+                ? groups.all().stream().map(Group::groupId).toList()
+                : List.copyOf(offsets.groupsWithPending());
+    }
+
+    private void forget(String groupId, Deletion deletion, Turn<GroupEvent> turn) {
+        for (TopicPartition partition : offsets.partitionsOf(groupId, deletion.topics::contains)) {
+            TopicId deletedId = deletion.partitions.get(partition);
+            if (deletedId != null && !isOfNewerTopic(groupId, partition, deletedId)) {
+                turn.emit(new GroupEvent.OffsetForgotten(groupId, partition));
+                deletion.count++;
+            }
+        }
+    }
+
+    /** A tombstone deletes the committed and the pending offsets of a partition, so one offset of a newer topic keeps them all. */
+    private boolean isOfNewerTopic(String groupId, TopicPartition partition, TopicId deletedId) {
+        return Stream.concat(offsets.find(groupId, partition).stream(), offsets.pending(groupId, partition).stream())
+                .map(CommittedOffset::topicId)
+                .anyMatch(id -> !id.equals(TopicId.ZERO) && !id.equals(deletedId));
+    }
+}

@@ -1,0 +1,170 @@
+package io.millrace.coordinator.group.watch;
+
+import io.millrace.common.TopicPartition;
+import io.millrace.coordinator.group.command.ViewGroups.GroupView;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The lag of a group by topic, as of its latest check. It is kept for every group, so it is compact. Immutable.
+ *
+ * <p>Only {@linkplain TrackedGroups tracked} groups have the lag of their partitions.
+ */
+public final class GroupSummary {
+
+    /** The bytes of one topic. */
+    public static final int TOPIC_BYTES = 28;
+
+    // The columns of a topic in numbers.
+    private static final int LAG = 0;
+    private static final int LAG_MS = 1;
+    private static final int COMMITTED = 2;
+    private static final int COLUMNS = 3;
+
+    private static final long NOTHING_COMMITTED = Long.MIN_VALUE;
+
+    private final String groupId;
+    private final String state;
+    private final String type;
+    private final int members;
+    private final String[] topics;
+    private final long[] numbers;
+    private final List<OfPartition> partitions;
+
+    /**
+     * A group in all partitions of a topic.
+     *
+     * @param lagMs age of the oldest record that was not consumed
+     * @param committed sum of the committed offsets; empty if there are none
+     */
+    public record OfTopic(String topic, long lag, long lagMs, OptionalLong committed) {}
+
+    /** A partition that has a committed offset. */
+    public record OfPartition(TopicPartition partition, long lag, long lagMs, long committed) {}
+
+    private GroupSummary(
+            String groupId,
+            String state,
+            String type,
+            int members,
+            String[] topics,
+            long[] numbers,
+            List<OfPartition> partitions) {
+        this.groupId = groupId;
+        this.state = state;
+        this.type = type;
+        this.members = members;
+        this.topics = topics;
+        this.numbers = numbers;
+        this.partitions = partitions;
+    }
+
+    /** Sums up a group, with its partitions. */
+    public static GroupSummary of(GroupLag group) {
+        Map<String, Integer> rows = new LinkedHashMap<>();
+        group.partitions()
+                .forEach(partition -> rows.putIfAbsent(partition.partition().topic(), rows.size()));
+        long[] numbers = new long[rows.size() * COLUMNS];
+        rows.values().forEach(row -> numbers[row * COLUMNS + COMMITTED] = NOTHING_COMMITTED);
+        List<OfPartition> partitions = new ArrayList<>();
+        for (PartitionLag partition : group.partitions()) {
+            if (partition.committed().isPresent()) {
+                OfPartition one = new OfPartition(
+                        partition.partition(),
+                        partition.lag().orElse(0L),
+                        partition.lagMs().orElse(0L),
+                        partition.committed().get());
+                partitions.add(one);
+                int at = Objects.requireNonNull(rows.get(one.partition().topic())) * COLUMNS;
+                numbers[at + LAG] += one.lag();
+                numbers[at + LAG_MS] = Math.max(numbers[at + LAG_MS], one.lagMs());
+                long before = numbers[at + COMMITTED];
+                numbers[at + COMMITTED] = (before == NOTHING_COMMITTED ? 0 : before) + one.committed();
+            }
+        }
+        GroupView view = group.view();
+        return new GroupSummary(
+                view.groupId(),
+                view.state(),
+                view.type(),
+                view.members().size(),
+                rows.keySet().toArray(String[]::new),
+                numbers,
+                List.copyOf(partitions));
+    }
+
+    GroupSummary withoutPartitions() {
+        return new GroupSummary(groupId, state, type, members, topics, numbers, List.of());
+    }
+
+    public String groupId() {
+        return groupId;
+    }
+
+    public String state() {
+        return state;
+    }
+
+    public String type() {
+        return type;
+    }
+
+    public int members() {
+        return members;
+    }
+
+    /** Records that the group has not consumed in some topics. */
+    public long lag(Predicate<String> ofTopics) {
+        long lag = 0;
+        for (int row = 0; row < topics.length; row++) {
+            lag += ofTopics.test(topics[row]) ? numbers[row * COLUMNS + LAG] : 0;
+        }
+        return lag;
+    }
+
+    /** Age of the oldest of them. */
+    public long lagMs(Predicate<String> ofTopics) {
+        long lagMs = 0;
+        for (int row = 0; row < topics.length; row++) {
+            lagMs = Math.max(lagMs, ofTopics.test(topics[row]) ? numbers[row * COLUMNS + LAG_MS] : 0);
+        }
+        return lagMs;
+    }
+
+    /** The topics that the group has committed, is assigned or subscribes to. */
+    public Stream<OfTopic> topics() {
+        return IntStream.range(0, topics.length).mapToObj(this::topicAt);
+    }
+
+    public Optional<OfTopic> topic(String name) {
+        int row = Arrays.asList(topics).indexOf(name);
+        return row < 0 ? Optional.empty() : Optional.of(topicAt(row));
+    }
+
+    int topicCount() {
+        return topics.length;
+    }
+
+    private OfTopic topicAt(int row) {
+        long committed = numbers[row * COLUMNS + COMMITTED];
+        return new OfTopic(
+                topics[row],
+                numbers[row * COLUMNS + LAG],
+                numbers[row * COLUMNS + LAG_MS],
+                committed == NOTHING_COMMITTED ? OptionalLong.empty() : OptionalLong.of(committed));
+    }
+
+    /** Empty for a group that is not tracked. */
+    public List<OfPartition> partitions() {
+        return partitions;
+    }
+}
