@@ -73,9 +73,11 @@ final class ClusterConditions {
                         leaderless.add(name, away(image, partition.isr()));
                     } else if (partition.isr().size()
                             < partition.targetReplicas().size()) {
-                        boolean writable =
-                                partition.isr().size() >= partition.requiredInSync(minInsyncReplicas.applyAsInt(topic));
-                        (writable ? behind : tooFew).add(name, away(image, missing(partition)));
+                        List<Integer> waitsFor = away(image, missing(partition));
+                        behind.add(name, waitsFor);
+                        if (partition.isr().size() < partition.requiredInSync(minInsyncReplicas.applyAsInt(topic))) {
+                            tooFew.add(name, waitsFor);
+                        }
                     }
                 }));
         Map<String, BrokerRegistration> away = new TreeMap<>();

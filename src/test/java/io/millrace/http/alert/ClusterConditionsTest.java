@@ -151,6 +151,6 @@ class ClusterConditionsTest {
                 .isEqualTo("1 partition cannot be written with acks=all, because fewer copies are in sync than"
                         + " min.insync.replicas asks for: orders-0.");
         assertThat(unwritable.getJsonArray("waits_for")).containsExactly(2);
-        assertThat(standing()).extracting(Alerts::kind).doesNotContain("under_replicated");
+        assertThat(standing()).extracting(Alerts::kind).contains("too_few_in_sync", "under_replicated");
     }
 }
