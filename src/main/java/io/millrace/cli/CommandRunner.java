@@ -3,6 +3,8 @@ package io.millrace.cli;
 import io.millrace.cli.acl.AclCommand;
 import io.millrace.cli.bench.BenchCommand;
 import io.millrace.cli.client.ClientConfigErrors;
+import io.millrace.cli.client.ClientOptions;
+import io.millrace.cli.client.QuorumProbe;
 import io.millrace.cli.cluster.ClusterCommand;
 import io.millrace.cli.cluster.NodeCommand;
 import io.millrace.cli.cluster.PartitionCommand;
@@ -198,6 +200,12 @@ public final class CommandRunner {
     private int failed(Exception e, CommandSpec command) {
         console.flush();
         CommandFailure failure = ClientConfigErrors.explain(e, command);
+        command.mixins().values().stream()
+                .map(CommandSpec::userObject)
+                .filter(ClientOptions.class::isInstance)
+                .findFirst()
+                .flatMap(client -> QuorumProbe.explain(e, (ClientOptions) client))
+                .ifPresent(this::complain);
         complain(failure.lines().get(0));
         failure.lines().stream().skip(1).forEach(console::note);
         if (root.debug()) {

@@ -5,9 +5,12 @@ import io.millrace.cli.terminal.Wording;
 import io.millrace.common.text.NearNames;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
@@ -15,17 +18,21 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.DescribeConfigsOptions;
-import org.apache.kafka.clients.admin.ListOffsetsResult.ListOffsetsResultInfo;
+import org.apache.kafka.clients.admin.ListOffsetsResult;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /** What the commands ask a broker about topics. Owns its connection; confined to its command. */
 public final class Topics implements AutoCloseable {
     private final Admin admin;
     private final String bootstrap;
+
+    /** Partitions that a command has waited for once already. */
+    private final Set<TopicPartition> unresponsive = new HashSet<>();
 
     private Topics(Admin admin, String bootstrap) {
         this.admin = admin;
@@ -80,28 +87,68 @@ public final class Topics implements AutoCloseable {
     /** Offsets of every partition that has a leader. */
     public Map<TopicPartition, Long> offsets(Collection<TopicDescription> topics, OffsetSpec spec)
             throws InterruptedException, ExecutionException {
+        Map<TopicPartition, Long> offsets = new HashMap<>();
+        admin.listOffsets(withLeader(topics, spec))
+                .all()
+                .get()
+                .forEach((partition, info) -> offsets.put(partition, info.offset()));
+        return offsets;
+    }
+
+    /** Offsets for display: a partition is left out if it has no leader, or if its leader does not respond in time. */
+    public Map<TopicPartition, Long> knownOffsets(Collection<TopicDescription> topics, OffsetSpec spec)
+            throws InterruptedException, ExecutionException {
+        Map<TopicPartition, OffsetSpec> wanted = withLeader(topics, spec);
+        wanted.keySet().removeAll(unresponsive);
+        ListOffsetsResult result = admin.listOffsets(wanted);
+        Map<TopicPartition, Long> offsets = new HashMap<>();
+        for (TopicPartition partition : wanted.keySet()) {
+            offsetIfKnown(result, partition)
+                    .ifPresentOrElse(offset -> offsets.put(partition, offset), () -> unresponsive.add(partition));
+        }
+        return offsets;
+    }
+
+    /** The offset of one partition; empty if its leader is down or did not respond in time. */
+    public static Optional<Long> offsetIfKnown(ListOffsetsResult result, TopicPartition partition)
+            throws InterruptedException, ExecutionException {
+        try {
+            return Optional.of(result.partitionResult(partition).get().offset());
+        } catch (ExecutionException failed) {
+            if (failed.getCause() instanceof RetriableException) {
+                return Optional.empty();
+            }
+            throw failed;
+        }
+    }
+
+    private static Map<TopicPartition, OffsetSpec> withLeader(Collection<TopicDescription> topics, OffsetSpec spec) {
         Map<TopicPartition, OffsetSpec> wanted = new HashMap<>();
         for (TopicDescription topic : topics) {
             topic.partitions().stream()
                     .filter(partition -> partition.leader() != null)
                     .forEach(partition -> wanted.put(new TopicPartition(topic.name(), partition.partition()), spec));
         }
-        Map<TopicPartition, Long> offsets = new HashMap<>();
-        for (Map.Entry<TopicPartition, ListOffsetsResultInfo> entry :
-                admin.listOffsets(wanted).all().get().entrySet()) {
-            offsets.put(entry.getKey(), entry.getValue().offset());
-        }
-        return offsets;
+        return wanted;
     }
 
-    /** Records between the first and the next offset of each topic; an estimate where compaction left gaps. */
+    /**
+     * Records between the first and the next offset of each topic; an estimate where compaction left gaps. A topic is left out
+     * if the offsets of one of its partitions are unknown.
+     */
     public Map<String, Long> recordCounts(Collection<TopicDescription> topics)
             throws InterruptedException, ExecutionException {
-        Map<TopicPartition, Long> starts = offsets(topics, OffsetSpec.earliest());
-        Map<TopicPartition, Long> ends = offsets(topics, OffsetSpec.latest());
+        Map<TopicPartition, Long> starts = knownOffsets(topics, OffsetSpec.earliest());
+        Map<TopicPartition, Long> ends = knownOffsets(topics, OffsetSpec.latest());
         Map<String, Long> counts = new HashMap<>();
         ends.forEach((partition, end) ->
                 counts.merge(partition.topic(), end - starts.getOrDefault(partition, end), Long::sum));
+        for (TopicDescription topic : topics) {
+            if (!topic.partitions().stream()
+                    .allMatch(each -> ends.containsKey(new TopicPartition(topic.name(), each.partition())))) {
+                counts.remove(topic.name());
+            }
+        }
         return counts;
     }
 

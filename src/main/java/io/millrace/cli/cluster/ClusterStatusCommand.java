@@ -1,13 +1,12 @@
 package io.millrace.cli.cluster;
 
-import io.millrace.cli.client.BrokerProbe;
 import io.millrace.cli.client.ClientOptions;
+import io.millrace.cli.client.QuorumProbe;
 import io.millrace.cli.client.Topics;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.cli.terminal.Table;
 import io.millrace.cli.terminal.Wording;
-import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -18,7 +17,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
-import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
@@ -35,6 +33,8 @@ import picocli.CommandLine.Mixin;
 final class ClusterStatusCommand implements Callable<Integer> {
     /** Less than this part of a disk is little. */
     private static final int LOW_PART = 20;
+
+    private static final String UNKNOWN = "unknown";
 
     private final Console console;
 
@@ -56,28 +56,25 @@ final class ClusterStatusCommand implements Callable<Integer> {
                     .names()
                     .get();
             Collection<TopicDescription> described = topics.describe(names).values();
+            Set<Integer> answering = QuorumProbe.responding(client, nodes);
+            QuorumInfo quorum = admin.describeMetadataQuorum().quorumInfo().get();
+            boolean stale = QuorumProbe.isLost(answering, quorum);
+            if (stale) {
+                console.line(QuorumProbe.NO_QUORUM);
+            }
             console.line("Cluster " + cluster.clusterId().get() + ", " + Wording.count(nodes.size(), "node")
-                    + ", controller " + cluster.controller().get().idString());
-            Set<Integer> answering = answering(nodes);
-            nodes(nodes, answering, described).print(console);
-            console.line(journals(
-                    answering, admin.describeMetadataQuorum().quorumInfo().get()));
-            partitions(described);
+                    + ", controller "
+                    + (stale ? UNKNOWN : cluster.controller().get().idString()));
+            nodes(nodes, answering, described, stale).print(console);
+            console.line(journals(answering, quorum));
+            partitions(described, stale);
             disks(admin.describeLogDirs(answering).allDescriptions().get());
         }
         return ExitCode.OK;
     }
 
-    /** Asks the nodes themselves: one that is cut off from the others does not know who is there. */
-    private Set<Integer> answering(List<Node> nodes) {
-        BrokerProbe probe = client.probe();
-        return nodes.parallelStream()
-                .filter(node -> !node.isFenced() && probe.answers(new InetSocketAddress(node.host(), node.port())))
-                .map(Node::id)
-                .collect(Collectors.toSet());
-    }
-
-    private static Table nodes(List<Node> nodes, Set<Integer> answering, Collection<TopicDescription> topics) {
+    private static Table nodes(
+            List<Node> nodes, Set<Integer> answering, Collection<TopicDescription> topics, boolean stale) {
         Map<Integer, Integer> leads = new HashMap<>();
         Map<Integer, Integer> holds = new HashMap<>();
         for (TopicDescription topic : topics) {
@@ -95,18 +92,16 @@ final class ClusterStatusCommand implements Callable<Integer> {
                     node.host() + ":" + node.port(),
                     node.hasRack() ? node.rack() : "-",
                     node.isFenced() ? "fenced" : answering.contains(node.id()) ? "active" : "no answer",
-                    leads.getOrDefault(node.id(), 0),
+                    stale ? UNKNOWN : leads.getOrDefault(node.id(), 0),
                     holds.getOrDefault(node.id(), 0));
         }
         return table;
     }
 
     private static String journals(Set<Integer> answering, QuorumInfo quorum) {
-        long there = quorum.voters().stream()
-                .filter(voter -> answering.contains(voter.replicaId()))
-                .count();
+        long there = QuorumProbe.reachableVoters(answering, quorum);
         int voters = quorum.voters().size();
-        int needed = voters / 2 + 1;
+        int needed = QuorumProbe.majority(quorum);
         return "Metadata: version %d, %d of %d journals reachable, %d needed%s"
                 .formatted(
                         quorum.highWatermark(),
@@ -141,7 +136,7 @@ final class ClusterStatusCommand implements Callable<Integer> {
                         .formatted(voters, voters / 2 - 1, Wording.count(voters - 1, "node"), voters + 1, voters / 2);
     }
 
-    private void partitions(Collection<TopicDescription> topics) {
+    private void partitions(Collection<TopicDescription> topics, boolean stale) {
         List<String> offline = new ArrayList<>();
         List<String> underReplicated = new ArrayList<>();
         int count = 0;
@@ -155,6 +150,11 @@ final class ClusterStatusCommand implements Callable<Integer> {
                     underReplicated.add(name);
                 }
             }
+        }
+        if (stale) {
+            console.line(
+                    Wording.count(count, "partition") + ", unknown how many are without a leader or under-replicated");
+            return;
         }
         console.line("%s, %d without a leader, %d under-replicated"
                 .formatted(Wording.count(count, "partition"), offline.size(), underReplicated.size()));

@@ -1,6 +1,7 @@
 package io.millrace.cli.group;
 
 import io.millrace.cli.client.ClientOptions;
+import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.cli.terminal.Table;
@@ -26,6 +27,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "describe", description = "Show the state of groups and their offset in each partition.")
 final class GroupDescribeCommand implements Callable<Integer> {
     private static final String NOTHING = "-";
+    private static final String UNKNOWN = "unknown";
 
     private final Console console;
     private final Clock clock;
@@ -48,11 +50,15 @@ final class GroupDescribeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException, ExecutionException {
+        boolean complete = true;
         try (Groups groups = Groups.connect(client)) {
             for (ConsumerGroupDescription group : groups.describe(groupIds).values()) {
                 heading(group);
-                positions(groups, group);
+                complete &= positions(groups, group);
             }
+        }
+        if (!complete) {
+            throw CommandFailure.failed("The lag of some partitions is unknown. See 'millrace cluster status'.");
         }
         return ExitCode.OK;
     }
@@ -64,7 +70,8 @@ final class GroupDescribeCommand implements Callable<Integer> {
                 + group.coordinator().idString());
     }
 
-    private void positions(Groups groups, ConsumerGroupDescription group)
+    /** Prints the table, and returns whether all of its values are known. */
+    private boolean positions(Groups groups, ConsumerGroupDescription group)
             throws InterruptedException, ExecutionException {
         SortedMap<TopicPartition, OffsetAndMetadata> committed = groups.committed(group.groupId());
         Map<TopicPartition, String> owners = Groups.owners(group);
@@ -82,7 +89,9 @@ final class GroupDescribeCommand implements Callable<Integer> {
             @Nullable OffsetAndMetadata position = committed.get(partition);
             List<Object> cells = new ArrayList<>(
                     List.of(partition.topic(), partition.partition(), position == null ? NOTHING : position.offset()));
-            if (lag) {
+            if (lag && !ends.containsKey(partition)) {
+                cells.addAll(List.of(UNKNOWN, UNKNOWN, UNKNOWN));
+            } else if (lag) {
                 long end = Groups.known(ends, partition);
                 cells.add(end);
                 long records =
@@ -98,9 +107,14 @@ final class GroupDescribeCommand implements Callable<Integer> {
             table.row(cells.toArray());
         }
         table.print(console);
-        if (lag) {
+        int unknown = lag ? partitions.size() - ends.size() : 0;
+        if (unknown > 0) {
+            console.line("Lag in all: unknown, at least " + Wording.count(total, "record")
+                    + ". No leader responded for " + Wording.count(unknown, "partition") + ".");
+        } else if (lag) {
             console.line("Lag in all: " + Wording.count(total, "record"));
         }
+        return unknown == 0;
     }
 
     private static Map<TopicPartition, Long> unread(

@@ -7,12 +7,14 @@ import io.millrace.cli.terminal.ExitCode;
 import io.millrace.cli.terminal.Table;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.ListGroupsOptions;
+import org.apache.kafka.clients.admin.ListGroupsResult;
 import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.GroupType;
 import picocli.CommandLine.Command;
@@ -22,6 +24,9 @@ import picocli.CommandLine.Option;
 /** Lists consumer groups. */
 @Command(name = "list", description = "List consumer groups with their state.")
 final class GroupListCommand implements Callable<Integer> {
+    private static final String INCOMPLETE =
+            "The list is incomplete: the coordinator of some groups is down or did not respond. See 'millrace cluster status'.";
+
     private final Console console;
 
     @Mixin
@@ -51,7 +56,8 @@ final class GroupListCommand implements Callable<Integer> {
                 .inGroupStates(states.stream().map(GroupListCommand::state).collect(Collectors.toSet()))
                 .withTypes(types.stream().map(GroupListCommand::type).collect(Collectors.toSet()));
         try (Groups groups = Groups.connect(client)) {
-            List<GroupListing> listed = groups.admin().listGroups(options).all().get().stream()
+            ListGroupsResult result = groups.admin().listGroups(options);
+            List<GroupListing> listed = result.valid().get().stream()
                     .sorted(Comparator.comparing(GroupListing::groupId))
                     .toList();
             Table table = new Table("group", "type", "state");
@@ -61,7 +67,17 @@ final class GroupListCommand implements Callable<Integer> {
                         group.type().map(GroupType::toString).orElse("-"),
                         group.groupState().map(GroupState::toString).orElse("-"));
             }
+            Optional<Throwable> error = result.errors().get().stream().findFirst();
+            if (error.isPresent() && listed.isEmpty()) {
+                throw new ExecutionException(error.get());
+            }
             table.print(console);
+            if (error.isPresent()) {
+                throw CommandFailure.failed(INCOMPLETE, error.get());
+            }
+            if (groups.hasOfflineCoordinators()) {
+                throw CommandFailure.failed(INCOMPLETE);
+            }
         }
         return ExitCode.OK;
     }

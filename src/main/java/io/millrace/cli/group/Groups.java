@@ -18,14 +18,17 @@ import org.apache.kafka.clients.admin.ConsumerGroupDescription;
 import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
+import org.apache.kafka.clients.admin.ListOffsetsResult;
 import org.apache.kafka.clients.admin.ListOffsetsResult.ListOffsetsResultInfo;
 import org.apache.kafka.clients.admin.MemberDescription;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.apache.kafka.common.internals.Topic;
 import org.jspecify.annotations.Nullable;
 
 /** What the commands ask a broker about groups. Owns its connection; confined to its command. */
@@ -143,18 +146,38 @@ final class Groups implements AutoCloseable {
         return offsets;
     }
 
-    /** Ends of partitions for consumers of committed data: their last stable offsets. */
+    /** Ends of partitions for consumers of committed data: their last stable offsets. A partition whose leader does not respond is left out. */
     Map<TopicPartition, Long> stableEnds(Collection<TopicPartition> partitions)
             throws InterruptedException, ExecutionException {
         Map<TopicPartition, OffsetSpec> wanted = new HashMap<>();
         partitions.forEach(partition -> wanted.put(partition, OffsetSpec.latest()));
         Map<TopicPartition, Long> ends = new HashMap<>();
         ListOffsetsOptions committedOnly = new ListOffsetsOptions(IsolationLevel.READ_COMMITTED);
-        for (Map.Entry<TopicPartition, ListOffsetsResultInfo> entry :
-                admin.listOffsets(wanted, committedOnly).all().get().entrySet()) {
-            ends.put(entry.getKey(), entry.getValue().offset());
+        ListOffsetsResult result = admin.listOffsets(wanted, committedOnly);
+        for (TopicPartition partition : partitions) {
+            Topics.offsetIfKnown(result, partition).ifPresent(end -> ends.put(partition, end));
         }
         return ends;
+    }
+
+    /** Whether some groups have no coordinator, so that no broker lists them; false for a user who may not find out. */
+    boolean hasOfflineCoordinators() throws InterruptedException, ExecutionException {
+        try {
+            return admin
+                    .describeTopics(List.of(Topic.GROUP_METADATA_TOPIC_NAME))
+                    .allTopicNames()
+                    .get()
+                    .values()
+                    .stream()
+                    .flatMap(topic -> topic.partitions().stream())
+                    .anyMatch(partition -> partition.leader() == null);
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof UnknownTopicOrPartitionException
+                    || e.getCause() instanceof AuthorizationException) {
+                return false;
+            }
+            throw e;
+        }
     }
 
     /** How many partitions a topic has; fails when it does not exist. */

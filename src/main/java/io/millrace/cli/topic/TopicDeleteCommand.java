@@ -88,7 +88,9 @@ final class TopicDeleteCommand implements Callable<Integer> {
                     "  %s: %s, %s",
                     topic.name(),
                     Wording.count(topic.partitions().size(), "partition"),
-                    Wording.count(recordCounts.getOrDefault(topic.name(), 0L), "record")));
+                    recordCounts.containsKey(topic.name())
+                            ? Wording.count(recordCounts.get(topic.name()), "record")
+                            : "an unknown number of records"));
         }
         return plan;
     }

@@ -45,8 +45,8 @@ final class TopicDescribeCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException, ExecutionException {
         try (Topics topics = Topics.connect(client)) {
             var described = topics.describe(names);
-            Map<TopicPartition, Long> starts = topics.offsets(described.values(), OffsetSpec.earliest());
-            Map<TopicPartition, Long> ends = topics.offsets(described.values(), OffsetSpec.latest());
+            Map<TopicPartition, Long> starts = topics.knownOffsets(described.values(), OffsetSpec.earliest());
+            Map<TopicPartition, Long> ends = topics.knownOffsets(described.values(), OffsetSpec.latest());
             for (TopicDescription topic : described.values()) {
                 heading(topic, topics.config(topic.name()));
                 partitions(topic, starts, ends).print(console);
@@ -113,7 +113,7 @@ final class TopicDescribeCommand implements Callable<Integer> {
 
     private static String offset(Map<TopicPartition, Long> offsets, TopicPartition partition) {
         Long offset = offsets.get(partition);
-        return offset == null ? "-" : offset.toString();
+        return offset == null ? "unknown" : offset.toString();
     }
 
     private static String ids(List<Node> nodes) {

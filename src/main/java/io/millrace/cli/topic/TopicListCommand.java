@@ -56,7 +56,8 @@ final class TopicListCommand implements Callable<Integer> {
         var counts = topics.recordCounts(described.values());
         for (TopicDescription topic : described.values()) {
             int replication = topic.partitions().get(0).replicas().size();
-            table.row(topic.name(), topic.partitions().size(), replication, counts.getOrDefault(topic.name(), 0L));
+            Long records = counts.get(topic.name());
+            table.row(topic.name(), topic.partitions().size(), replication, records == null ? "unknown" : records);
         }
         return table;
     }
