@@ -8,6 +8,12 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: Node {{ $labels.instance }} does not answer at /metrics.
+      - alert: NoQuorum
+        expr: min by (instance) (millrace_quorum) == 0
+        for: 15s
+        labels: {severity: critical}
+        annotations:
+          summary: "No quorum: writes are rejected. Node {{ $labels.instance }} reaches no majority of the nodes."
       - alert: PartitionsWithoutLeader
         expr: sum(kafka_controller_kafkacontroller_offlinepartitionscount) > 0
         for: 1m

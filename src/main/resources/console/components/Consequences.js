@@ -1,6 +1,6 @@
 // What comes of a change, as plans of the node tell it.
 import { html } from '../lib/html.js';
-import { bytes, count, perSecond, plural } from '../lib/format.js';
+import { brokerNames, bytes, count, perSecond, plural } from '../lib/format.js';
 import { Icon } from './Icon.js';
 
 const NAMED = 4;
@@ -23,6 +23,8 @@ export function Use({ use }) {
   const { groups, producers, records_in_per_s: rate } = use;
   const active = groups.filter(({ members }) => members > 0);
   const writes = [producers > 0 && `${plural(producers, 'producer')} wrote to it in the last ten minutes`, rate > 0 && `${perSecond(rate).replace('/s', ' records/s')} come in`].filter(Boolean).join(', ');
+  if (use.unanswered?.length) return html`<p class="loss"><${Icon} name="warning" /><span>${brokerNames(use.unanswered)} did not respond, so it is unknown who reads or writes the topic.${
+    groups.length > 0 && ` Known groups: ${list(groups.map(({ group_id: id }) => id))}.`}</span></p>`;
   if (!groups.length && !writes) return html`<p class="quiet">Nobody reads it in a group, and nothing comes in at the moment.</p>`;
   return html`<p>${groups.length > 0 && html`${plural(groups.length, 'group')} ${groups.length === 1 ? 'has' : 'have'} positions in it${active.length > 0 && html`, <strong>${count(active.length)} with members now</strong>`}: ${list(groups.map(({ group_id: id }) => id))}. `}
     ${writes && `${writes.charAt(0).toUpperCase()}${writes.slice(1)}.`}</p>`;

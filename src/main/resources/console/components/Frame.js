@@ -1,7 +1,7 @@
 import { Component } from '../vendor/preact.js';
 import { useEffect, useRef, useState } from '../vendor/preact-hooks.js';
 import { html } from '../lib/html.js';
-import { useCluster, useConnection } from '../lib/live.js';
+import { useCluster, useConnection, useNoQuorum } from '../lib/live.js';
 import { useKey } from '../lib/keys.js';
 import { plural } from '../lib/format.js';
 import { Link, navigate, place } from '../lib/router.js';
@@ -141,6 +141,7 @@ function Top({ section, crumb, onHelp, menu, onMenu }) {
 function Attention() {
   const offline = useCluster((cluster) => cluster.counts.leaderless);
   const under = useCluster((cluster) => cluster.counts.under_replicated);
+  if (useNoQuorum()) return html`<${Link} class="badge bad" href="/console/brokers">no quorum<//>`;
   const badge = (number, tone, words, state) => number > 0 && html`<${Link} class="badge ${tone}" href="/console/partitions?state=${state}">${number} ${words}<//>`;
   return html`${badge(offline, 'bad', 'offline', 'leaderless')}${badge(under, 'warn', 'under-replicated', 'under_replicated')}`;
 }

@@ -1,6 +1,7 @@
 // What a page shows while it has nothing to show, and when something went wrong.
 import { useEffect, useState } from '../vendor/preact-hooks.js';
 import { html } from '../lib/html.js';
+import { brokerNames } from '../lib/format.js';
 import { useRefusal } from '../lib/live.js';
 import { Icon } from './Icon.js';
 import { Missing } from './Missing.js';
@@ -48,6 +49,12 @@ export function Failed({ error, retry, about }) {
 export function Problem({ error }) {
   if (!error) return null;
   return html`<div class="problem ${error.status === 0 ? 'unreachable' : ''}" role="alert"><${Icon} name="warning" /><span>${error.message}</span></div>`;
+}
+
+/** Above a list that lacks what some brokers hold; `what` names its rows. */
+export function Incomplete({ unanswered = [], what }) {
+  if (!unanswered.length) return null;
+  return html`<div class="problem" role="status"><${Icon} name="warning" /><span>${brokerNames(unanswered)} did not respond. ${what} there are unknown and missing from this list.</span></div>`;
 }
 
 /** The usual three ways of a question: not answered yet, failed, answered. */

@@ -58,7 +58,7 @@ export const useAlertTally = () => loud(useAlerts().value?.alerts).length;
 const RANK = { critical: 0, warning: 1, notice: 2 };
 
 /** Causes come before what follows from them; of a group that does not get on, what is lost for good comes first. Anything else is in between. */
-const WEIGHT = { 'data-loss': 0, poison: 1, 'no-owner': 1, standstill: 1, rebalances: 3, under_replicated: 3, lag: 4 };
+const WEIGHT = { no_quorum: -1, 'data-loss': 0, poison: 1, 'no-owner': 1, standstill: 1, rebalances: 3, under_replicated: 3, lag: 4 };
 const weight = ({ alert }) => WEIGHT[alert] ?? 2;
 
 /** The worst first, and of those alike what has lasted longest. */

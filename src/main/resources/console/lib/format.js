@@ -5,6 +5,12 @@ const UNKNOWN = '–';
 const known = (value) => value !== null && value !== undefined && !Number.isNaN(value);
 const grouped = new Intl.NumberFormat('en', { maximumFractionDigits: 0 });
 
+/** Formats a value that is null when a node could not report it. One that is still loading stays a dash. */
+export const orUnknown = (format, value) => (value === null ? 'unknown' : format(value));
+
+/** "Broker 2", "Brokers 2, 3" */
+export const brokerNames = (ids) => `${ids.length === 1 ? 'Broker' : 'Brokers'} ${ids.join(', ')}`;
+
 /** 12,345 */
 export const count = (value) => (known(value) ? grouped.format(value) : UNKNOWN);
 
@@ -104,6 +110,9 @@ export function shortTime(ms) {
 
 /** "12 s ago" */
 export const ago = (ms, now = Date.now()) => (known(ms) ? `${duration(Math.max(0, now - ms))} ago` : UNKNOWN);
+
+/** The length of a list, which is a lower bound while some brokers have not responded. */
+export const listed = ({ total, unanswered }, one) => (!unanswered.length ? plural(total, one) : total ? `at least ${plural(total, one)}` : `unknown number of ${one}s`);
 
 /** "1 partition", "3 partitions" */
 export const plural = (number, one, many = `${one}s`) => `${count(number)} ${number === 1 ? one : many}`;

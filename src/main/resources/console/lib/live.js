@@ -77,6 +77,9 @@ export const useRefusal = () => useStore(live, (state) => state.refusal);
 
 export const useConnection = () => useStore(live, (state) => state.connection);
 
+/** What the node reports while it has no quorum; empty while it has one. */
+export const useNoQuorum = () => useStore(live, (state) => state.cluster?.quorum?.message ?? '');
+
 /** Why nothing can be changed on this node; empty when it can. */
 export const useReadOnly = () =>
   useStore(live, (state) => (state.cluster?.read_only ? 'This node is read-only over HTTP (http.read.only=true).' : ''));

@@ -46,9 +46,10 @@ export function useLoad(ask, inputs, { everyMs = 0 } = {}) {
 }
 
 /**
- * A long list of which only the visible part is loaded, page by page. `ask(page, signal)` answers `{total, rows}`.
+ * A long list of which only the visible part is loaded, page by page. `ask(page, signal)` answers `{total, rows}`, and
+ * `unanswered` if brokers are missing from the list.
  *
- * @returns {{total, rowAt, show, error, loading, reload}} rowAt(index) is undefined until loaded; show(from, to) says what is visible
+ * @returns {{total, unanswered, rowAt, show, error, loading, reload}} rowAt(index) is undefined until loaded; show(from, to) says what is visible
  */
 export function usePages(ask, inputs, { pageSize = 100, everyMs = 0 } = {}) {
   const key = JSON.stringify(inputs);
@@ -72,6 +73,7 @@ export function usePages(ask, inputs, { pageSize = 100, everyMs = 0 } = {}) {
   useReturn(current.error, () => list.current.refresh());
   return {
     total: current.total,
+    unanswered: current.unanswered,
     error: current.error,
     loading: current.asked.size > 0,
     rowAt: (index) => current.rowAt(index),
@@ -85,6 +87,7 @@ class PagedList {
   static #KEPT = 20;
   pages = new Map();
   asked = new Set();
+  unanswered = [];
   error = null;
   abort = new AbortController();
   #visible = [1, 1];
@@ -116,8 +119,9 @@ class PagedList {
     if (this.asked.has(page) || this.abort.signal.aborted) return;
     this.asked.add(page);
     try {
-      const { total, rows } = await this.ask(page, this.abort.signal);
+      const { total, rows, unanswered = [] } = await this.ask(page, this.abort.signal);
       this.total = total;
+      this.unanswered = unanswered;
       this.error = null;
       this.pages.delete(page);
       this.pages.set(page, rows);

@@ -9,7 +9,7 @@ import { Icon } from '../components/Icon.js';
 import { SearchBox } from '../components/SearchBox.js';
 import { Table, VirtualTable } from '../components/Table.js';
 import { Badge, ChangeButton, Meter } from '../components/parts.js';
-import { Empty, Loaded, Problem } from '../components/states.js';
+import { Empty, Incomplete, Loaded, Problem } from '../components/states.js';
 import { QuotaDialog } from './access-quota-changes.js';
 import { brokerLink } from './links.js';
 
@@ -48,6 +48,7 @@ export function Quotas({ head }) {
   return html`
     ${head(about, html`<${ChangeButton} needs=${{ cluster: 'ALTER_CONFIGS' }} class="primary" onClick=${() => setDialog({})}><${Icon} name="plus" />Set a quota<//>`)}
     ${use.error && use.error.message !== set.error?.message && html`<${Problem} error=${use.error} />`}
+    <${Incomplete} unanswered=${use.value?.unanswered} what="Clients" />
     ${clients.length > 0 && html`<section class="busy"><h2>In use now</h2>
       <${Table} label="What clients use" airy columns=${useColumns(several)} rows=${clients.slice(0, SHOWN)} rowKey=${(client) => JSON.stringify([client.broker, client.user, client.client_id, client.quota])} />
       ${clients.length > SHOWN && html`<p class="quiet">and ${count(clients.length - SHOWN)} more, who use less</p>`}</section>`}

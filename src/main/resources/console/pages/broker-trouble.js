@@ -7,6 +7,7 @@ import { duration, plural, time } from '../lib/format.js';
 import { Link } from '../lib/router.js';
 import { CopyButton, Panel } from '../components/parts.js';
 import { partitionLink } from './links.js';
+import { useNoQuorum } from '../lib/live.js';
 
 const NAMED = 5;
 
@@ -58,7 +59,7 @@ const PHASES = {
 /** Why a broker that is there is not ready, and what helps. Nothing while all is well. */
 export function Unready({ broker: { id, state } }) {
   const health = useLoad((signal) => get('/admin/health', {}, signal), [], { everyMs: 5_000 }).value;
-  const silent = health?.unanswered.includes(id);
+  const silent = state === 'ACTIVE' && health?.unanswered.includes(id);
   const reasons = health?.brokers.find(({ broker }) => broker === id)?.reasons.filter(({ good }) => !good) ?? [];
   const phase = PHASES[state];
   if (!silent && !reasons.length && !phase) return null;
@@ -74,6 +75,7 @@ const Command = ({ text }) => html`<div class="command"><code>${text}</code><${C
 function Hanging({ id }) {
   const offline = useThose(id, 'leaderless');
   const behind = useThose(id, 'under_replicated');
+  if (useNoQuorum()) return html`<p>Unknown: without a quorum, leaders and ISRs are not updated.</p>`;
   if (!offline || !behind) return html`<p class="quiet">Looking …</p>`;
   const copies = behind.total - offline.partitions.filter((each) => each.under_replicated).length;
   if (!offline.total && !copies) return html`<p>Nothing: no partition misses it.</p>`;

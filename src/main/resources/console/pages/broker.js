@@ -4,7 +4,7 @@ import { get, patch, path } from '../lib/api.js';
 import { useLoad } from '../lib/load.js';
 import { useCluster } from '../lib/live.js';
 import { partOf, useQuery } from '../lib/router.js';
-import { count } from '../lib/format.js';
+import { count, orUnknown } from '../lib/format.js';
 import { Page } from '../components/Page.js';
 import { Settings } from '../components/Settings.js';
 import { ChangeButton, Figure, PageHead, Tabs } from '../components/parts.js';
@@ -29,7 +29,7 @@ export default function BrokerPage({ params: { broker: id } }) {
   if (!broker) return html`<${Page}><${PageHead} title="Broker ${id}" /><${Empty} title="There is no broker “${id}”">It may have left the cluster for good. There ${cluster.brokers.length === 1 ? 'is' : 'are'}${' '}
     ${cluster.brokers.map((each, index) => html`${index > 0 && ', '}${brokerLink(each.id)}`)}.<//><//>`;
   const alone = cluster.brokers.length === 1 ? 'There is no other broker that could take its partitions.' : '';
-  const away = broker.state === 'FENCED'; // It answers nothing, so there is nothing to show of its inside.
+  const away = ['FENCED', 'UNREACHABLE'].includes(broker.state); // It answers nothing, so there is nothing to show of its inside.
   return html`<${Page} fills=${!away && tab === 'settings'}>
     <${PageHead} title="Broker ${id}" about=${html`<${BrokerState} broker=${broker} />`}>
       ${broker.draining
@@ -38,7 +38,7 @@ export default function BrokerPage({ params: { broker: id } }) {
     <//>
     ${away ? html`<${Trouble} broker=${broker} />` : html`<${Unready} broker=${broker} />`}
     <dl class="figures">
-      <${Figure} name="Leads" note="partitions">${count(broker.leads)}<//>
+      <${Figure} name="Leads" note="partitions">${orUnknown(count, broker.leads)}<//>
       <${Figure} name="Replicas" note="partitions it has a copy of">${count(broker.replicas)}<//>
       <${Figure} name="Address" note="for Kafka clients">${addresses(broker)}<//>
       <${Figure} name="Rack" note="replicas go to different ones">${broker.rack ?? '–'}<//>

@@ -2,7 +2,7 @@ import { html } from '../lib/html.js';
 import { get } from '../lib/api.js';
 import { useLoad } from '../lib/load.js';
 import { useCluster } from '../lib/live.js';
-import { bytes, count, plural } from '../lib/format.js';
+import { bytes, count, orUnknown, plural } from '../lib/format.js';
 import { Page } from '../components/Page.js';
 import { Table } from '../components/Table.js';
 import { Badge, Meter, PageHead } from '../components/parts.js';
@@ -14,7 +14,7 @@ const WORTH_SAYING_HOURS = 24 * 14;
 /** Where Kafka clients reach a broker. A node of its own may have no host but that of each client. */
 export const addresses = ({ endpoints }) => endpoints.map(({ host, port }) => (host ? `${host}:${port}` : `port ${port}`)).join(', ') || '–';
 
-const STATES = { ACTIVE: 'running', FENCED: 'away', STARTING: 'starting', STOPPING: 'stopping' };
+const STATES = { ACTIVE: 'running', FENCED: 'away', UNREACHABLE: 'unreachable', STARTING: 'starting', STOPPING: 'stopping' };
 
 /** What a broker is doing, in badges. */
 export function BrokerState({ broker, silent }) {
@@ -37,9 +37,9 @@ export default function BrokersPage() {
     { key: 'state', title: 'State', width: '230px', cell: (broker) => html`<${BrokerState} broker=${broker} silent=${silent(broker.id)} />` },
     { key: 'address', title: 'Address', cell: addresses },
     { key: 'rack', title: 'Rack', width: '110px', cell: ({ rack }) => rack ?? html`<span class="quiet">–</span>` },
-    { key: 'leads', title: 'Leads', number: true, width: '90px', cell: ({ leads }) => count(leads) },
+    { key: 'leads', title: 'Leads', number: true, width: '90px', cell: ({ leads }) => orUnknown(count, leads) },
     { key: 'replicas', title: 'Replicas', number: true, width: '100px', cell: ({ replicas }) => count(replicas) },
-    { key: 'disk', title: 'Disk', width: '200px', cell: ({ id }) => html`<${BrokerDisks} disks=${disks.value?.disks.filter(({ broker }) => broker === id)} />` },
+    { key: 'disk', title: 'Disk', width: '200px', cell: ({ id }) => html`<${BrokerDisks} disks=${disks.value?.disks.filter(({ broker }) => broker === id)} unknown=${silent(id)} />` },
   ];
   return html`<${Page}>
     <${PageHead} title="Brokers" about=${plural(brokers.length, 'broker')} />
@@ -51,8 +51,8 @@ export default function BrokersPage() {
 const hoursText = (hours) => (hours < 1 ? 'less than an hour' : hours < 72 ? plural(Math.round(hours), 'hour') : plural(Math.round(hours / 24), 'day'));
 
 /** How full the disks of a broker are, and how long that goes well. */
-export function BrokerDisks({ disks }) {
-  if (!disks?.length) return html`<span class="quiet">–</span>`;
+export function BrokerDisks({ disks, unknown }) {
+  if (!disks?.length) return html`<span class="quiet">${unknown ? 'unknown' : '–'}</span>`;
   return disks.map((disk) => html`<span class="disk" key=${disk.path} title=${`${disk.path}: ${bytes(disk.usable_bytes)} free of ${bytes(disk.total_bytes)}`}>
     ${disk.offline_reason
       ? html`<${Badge} tone="bad" title=${disk.offline_reason}>offline<//>`

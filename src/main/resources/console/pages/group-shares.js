@@ -27,19 +27,20 @@ const COLUMNS = [
 /** What a share group is at: records that wait, are with somebody, rest, or are given up. */
 export function GroupShares({ name }) {
   const load = useLoad((signal) => get(path`/admin/groups/${name}/shares`, {}, signal), [name], { everyMs: 2_000 });
-  return html`<${Loaded} from=${load} what="Asking the leaders of its partitions">${({ partitions }) => (partitions.length === 0
+  return html`<${Loaded} from=${load} what="Asking the leaders of its partitions">${({ partitions, unanswered }) => (partitions.length === 0
     ? html`<${Empty} title="This group has taken nothing yet">Partitions are shown here once a member has subscribed to their topic.<//>`
-    : html`<${Now} partitions=${partitions} />
+    : html`<${Now} partitions=${partitions} partial=${unanswered.length > 0} />
       <${Table} label="Partitions of the group" columns=${COLUMNS} rows=${partitions} rowKey=${({ topic, partition }) => `${topic}-${partition}`} />`)}<//>`;
 }
 
-function Now({ partitions }) {
+function Now({ partitions, partial }) {
+  const total = (value) => (partial ? 'unknown' : count(value));
   const dying = sum(partitions, 'awaiting_dead_letter');
   const lock = least(partitions.map(({ oldest_lock_left_ms: left }) => left).filter((left) => left !== null && left !== undefined));
   return html`<dl class="figures">
-    <${Figure} name="Waiting" note="not taken yet">${count(sum(partitions, 'lag'))}<//>
-    <${Figure} name="In flight" note=${lock === null ? 'with nobody' : `oldest lock: ${duration(Math.max(0, lock))} left`}>${count(sum(partitions, 'in_flight'))}<//>
-    <${Figure} name="Resting" note="released, and come back">${count(sum(partitions, 'released') + sum(partitions, 'resting'))}<//>
-    <${Figure} name="Given up" tone=${dying ? 'warn' : ''} note=${dying ? `${plural(dying, 'record')} wait for their dead letter` : 'none waits for its letter'}>${count(dying)}<//>
+    <${Figure} name="Waiting" note="not taken yet">${total(sum(partitions, 'lag'))}<//>
+    <${Figure} name="In flight" note=${partial ? 'a broker did not respond' : lock === null ? 'with nobody' : `oldest lock: ${duration(Math.max(0, lock))} left`}>${total(sum(partitions, 'in_flight'))}<//>
+    <${Figure} name="Resting" note="released, and come back">${total(sum(partitions, 'released') + sum(partitions, 'resting'))}<//>
+    <${Figure} name="Given up" tone=${dying ? 'warn' : ''} note=${dying ? `${plural(dying, 'record')} wait for their dead letter` : partial ? '' : 'none waits for its letter'}>${total(dying)}<//>
   </dl>`;
 }

@@ -3,7 +3,7 @@ import { html } from '../lib/html.js';
 import { get, path } from '../lib/api.js';
 import { useLoad } from '../lib/load.js';
 import { Link, navigate, partOf, useQuery } from '../lib/router.js';
-import { ago, count, duration, plural } from '../lib/format.js';
+import { ago, count, duration, orUnknown, plural } from '../lib/format.js';
 import { Page } from '../components/Page.js';
 import { ChangeButton, Figure, PageHead, Tabs } from '../components/parts.js';
 import { Failed, Loading, Problem } from '../components/states.js';
@@ -90,8 +90,8 @@ function Figures({ group }) {
   const heard = group.since_heard_ms;
   const held = group.partitions.reduce((sum, partition) => sum + heldBack(partition), 0);
   return html`<dl class="figures">
-    <${Figure} name="Lag" tone=${held ? 'warn' : ''} note=${held ? `and ${count(held)} behind an open transaction` : 'not consumed yet'}>${count(group.lag)}<//>
-    <${Figure} name="Lag in time" note="age of the oldest">${group.lag ? duration(group.lag_ms) : '0 s'}<//>
+    <${Figure} name="Lag" tone=${held ? 'warn' : ''} note=${held ? `and ${count(held)} behind an open transaction` : 'not consumed yet'}>${orUnknown(count, group.lag)}<//>
+    <${Figure} name="Lag in time" note="age of the oldest">${group.lag === 0 ? '0 s' : orUnknown(duration, group.lag_ms)}<//>
     <${Figure} name="Members" note=${heard === null ? 'nobody is there' : `heard of ${ago(Date.now() - heard)}`}>${count(group.members.length)}<//>
     <${Figure} name="Partitions" tone=${lost ? 'bad' : orphans ? 'warn' : ''}
       note=${lost ? `${plural(lost, 'position')} behind retention` : orphans ? `${count(orphans)} without a member` : 'that it reads'}>${count(group.partitions.length)}<//>

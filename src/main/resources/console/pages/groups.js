@@ -2,12 +2,12 @@ import { html } from '../lib/html.js';
 import { get } from '../lib/api.js';
 import { usePages } from '../lib/load.js';
 import { useQuery } from '../lib/router.js';
-import { count, duration, plural } from '../lib/format.js';
+import { count, duration, listed, orUnknown } from '../lib/format.js';
 import { Page } from '../components/Page.js';
 import { SearchBox } from '../components/SearchBox.js';
 import { VirtualTable } from '../components/Table.js';
 import { Badge, PageHead } from '../components/parts.js';
-import { Empty, Failed, Loading, Problem } from '../components/states.js';
+import { Empty, Failed, Incomplete, Loading, Problem } from '../components/states.js';
 import { groupLink } from './links.js';
 
 const PAGE_SIZE = 100;
@@ -24,9 +24,9 @@ const COLUMNS = [
   { key: 'group', title: 'Group', sortable: true, least: 150, cell: ({ group_id: id }) => groupLink(id) },
   { key: 'state', title: 'State', spare: true, width: '190px', cell: ({ state }) => html`<${GroupState} state=${state} />` },
   { key: 'protocol', title: 'Protocol', spare: true, width: '150px', about: 'How its members share the partitions', cell: protocol },
-  { key: 'members', title: 'Members', spare: true, number: true, sortable: true, width: '110px', cell: ({ members }) => count(members) },
-  { key: 'lag', title: 'Lag', number: true, sortable: true, width: '96px', about: 'Records that are not consumed yet', cell: ({ lag }) => count(lag) },
-  { key: 'lag_ms', title: 'Behind', number: true, sortable: true, width: '112px', about: 'Age of the first record that is not consumed yet', cell: ({ lag, lag_ms: ms }) => (lag ? duration(ms) : '–') },
+  { key: 'members', title: 'Members', spare: true, number: true, sortable: true, width: '110px', cell: ({ members }) => orUnknown(count, members) },
+  { key: 'lag', title: 'Lag', number: true, sortable: true, width: '96px', about: 'Records that are not consumed yet', cell: ({ lag }) => orUnknown(count, lag) },
+  { key: 'lag_ms', title: 'Behind', number: true, sortable: true, width: '112px', about: 'Age of the first record that is not consumed yet', cell: ({ lag, lag_ms: ms }) => (lag === 0 ? '–' : orUnknown(duration, ms)) },
 ];
 
 /** All groups; each coordinator says which it has. */
@@ -34,14 +34,15 @@ export default function GroupsPage() {
   const [{ search = '', sort = '', order = '' }, setQuery] = useQuery();
   const ask = async (page, signal) => {
     const found = await get('/admin/groups', { search, sort, order, page, page_size: PAGE_SIZE }, signal);
-    return { total: found.total, rows: found.groups };
+    return { total: found.total, rows: found.groups, unanswered: found.unanswered };
   };
   const pages = usePages(ask, [search, sort, order], { pageSize: PAGE_SIZE, everyMs: 5_000 });
-  const about = pages.total === undefined ? ' ' : plural(pages.total, 'group') + (search ? ` with “${search}” in the name` : '');
+  const about = pages.total === undefined ? ' ' : listed(pages, 'group') + (search ? ` with “${search}” in the name` : '');
   return html`<${Page} fills>
     <${PageHead} title="Groups" about=${about} />
     <div class="bar"><${SearchBox} label="Search groups" value=${search} onSearch=${(text) => setQuery({ search: text })} /></div>
     ${pages.error && pages.total !== undefined && html`<${Problem} error=${pages.error} />`}
+    <${Incomplete} unanswered=${pages.unanswered} what="Groups" />
     <${List} pages=${pages} search=${search} sort=${{ by: sort || 'group', down: order === 'desc' }}
       onSort=${({ by, down }) => setQuery({ sort: by === 'group' ? '' : by, order: down ? 'desc' : '' })} />
   <//>`;
@@ -50,6 +51,7 @@ export default function GroupsPage() {
 function List({ pages, search, sort, onSort }) {
   if (pages.total === undefined) return pages.error ? html`<${Failed} error=${pages.error} retry=${pages.reload} />` : html`<${Loading} />`;
   if (pages.total === 0) {
+    if (pages.unanswered.length) return null;
     return search
       ? html`<${Empty} title="No group has “${search}” in its name">Every part of a name is looked at, in capitals or not.<//>`
       : html`<${Empty} title="There are no groups yet">A group is shown here as soon as a consumer with a group.id joins or commits.<//>`;

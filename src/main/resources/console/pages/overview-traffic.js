@@ -28,13 +28,15 @@ export function useTraffic(brokers, away = []) {
       const speaking = answers.filter(({ status }, index) => status === 'fulfilled' && !away.includes(asked[index])).length;
       const known = asked.flatMap((id) => recall(id, range) ?? []);
       if (!known.length) throw answers[0].reason;
-      return { series: merge(known, speaking), missing: asked.filter((id) => away.includes(id) && !recall(id, range)?.series.time_ms.length) };
+      // A fenced broker has no traffic, so the sum of the others is complete. An active one that fails to respond may have some.
+      const silent = asked.filter((id, index) => (away.includes(id) ? asked.length === 1 : answers[index].status === 'rejected'));
+      return { series: merge(known, speaking), silent, missing: asked.filter((id) => away.includes(id) && !recall(id, range)?.series.time_ms.length) };
     },
     [range, asked, away],
     { everyMs: range === 'hour' ? 5_000 : 60_000 },
   );
   const of = chosen === undefined ? (brokers.length > 1 ? 'all brokers' : `broker ${brokers[0]}`) : `broker ${chosen}`;
-  return { brokers, chosen, range, setQuery, of, error: load.error, series: load.value?.series ?? NOTHING, missing: load.value?.missing ?? [] };
+  return { brokers, chosen, range, setQuery, of, error: load.error, series: load.value?.series ?? NOTHING, silent: load.value?.silent ?? [], missing: load.value?.missing ?? [] };
 }
 
 /** Throughput and latency of one broker. */

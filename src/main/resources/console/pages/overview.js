@@ -5,7 +5,7 @@ import { findings, useAlerts } from '../lib/alerts.js';
 import { useLoad } from '../lib/load.js';
 import { useCluster, useRefusal } from '../lib/live.js';
 import { Link, navigate } from '../lib/router.js';
-import { bytesPerSecond, count, millis, perSecond, plural } from '../lib/format.js';
+import { brokerNames, bytesPerSecond, count, millis, orUnknown, perSecond, plural } from '../lib/format.js';
 import { Findings } from '../components/Findings.js';
 import { Icon } from '../components/Icon.js';
 import { Page } from '../components/Page.js';
@@ -40,11 +40,12 @@ export default function OverviewPage() {
 /** One list of what is wrong; one green line when that is nothing. */
 function Standing({ found, cluster }) {
   const wrong = findings(found);
+  const down = cluster.brokers.some(({ state }) => state === 'UNREACHABLE');
   const muted = found.alerts.filter((alert) => alert.muted).length;
   return html`<section class="standing-now" aria-label="What is wrong now">
     ${wrong.length > 0
       ? html`<${Findings} label="What is wrong now" alerts=${wrong} />`
-      : html`<p class="all-well"><${Icon} name="check" /><span><strong>All is well.</strong> ${cluster.brokers.length === 1 ? 'The broker answers' : `All ${count(cluster.brokers.length)} brokers answer`}, and no partition, disk or group needs anybody.</span></p>`}
+      : !down && html`<p class="all-well"><${Icon} name="check" /><span><strong>All is well.</strong> ${cluster.brokers.length === 1 ? 'The broker answers' : `All ${count(cluster.brokers.length)} brokers answer`}, and no partition, disk or group needs anybody.</span></p>`}
     ${wrong.some(({ young }) => young) && html`<p class="quiet">Grey lines have just begun. They go away by themselves if a broker is only restarting.</p>`}
     ${found.notices.length > 0 && html`<${Findings} label="Worth knowing" alerts=${found.notices} />`}
     ${muted > 0 && html`<p class="quiet"><${Link} href="/console/alerts">${plural(muted, 'alert is', 'alerts are')} muted<//></p>`}
@@ -54,22 +55,25 @@ function Standing({ found, cluster }) {
 const brokerColumns = (disks) => [
   { key: 'id', title: 'Broker', width: '70px', cell: ({ id }) => html`<${Link} href=${brokerHref(id)} aria-label="Broker ${id}">${id}<//>` },
   { key: 'state', title: 'State', width: '210px', cell: (broker) => html`<${BrokerState} broker=${broker} silent=${disks?.unanswered.includes(broker.id)} />` },
-  { key: 'disk', title: 'Disks', cell: ({ id }) => html`<${BrokerDisks} disks=${disks?.disks.filter(({ broker }) => broker === id)} />` },
-  { key: 'leads', title: 'Leads', spare: true, number: true, width: '90px', cell: ({ leads }) => count(leads) },
+  { key: 'disk', title: 'Disks', cell: ({ id }) => html`<${BrokerDisks} disks=${disks?.disks.filter(({ broker }) => broker === id)} unknown=${disks?.unanswered.includes(id)} />` },
+  { key: 'leads', title: 'Leads', spare: true, number: true, width: '90px', cell: ({ leads }) => orUnknown(count, leads) },
   { key: 'replicas', title: 'Replicas', spare: true, number: true, width: '100px', cell: ({ replicas }) => count(replicas) },
 ];
 
 /** How it goes: figures of what was last, and charts of what was before that. */
 function Now({ cluster }) {
   const traffic = useTraffic(cluster.brokers.map(({ id }) => id), cluster.brokers.filter(({ state }) => state !== 'ACTIVE').map(({ id }) => id));
-  const last = (name) => traffic.series[name].at(-1);
+  const silent = [...new Set([...traffic.silent, ...cluster.brokers.filter(({ id, state }) => state === 'UNREACHABLE' && (traffic.chosen ?? id) === id).map(({ id }) => id)])];
+  // A sum without some brokers is not the cluster's traffic, and the last value of a broker that is down is not current.
+  const last = (name) => (silent.length ? null : traffic.series[name].at(-1));
+  const without = silent.length > 0 && `${brokerNames(silent)} did not respond`;
   const whose = traffic.chosen === undefined ? '' : `, ${traffic.of}`;
   return html`
     <dl class="figures">
-      <${Figure} name="In${whose}" note=${perSecond(last('records_in')).replace('/s', ' records/s')}>${bytesPerSecond(last('bytes_in'))}<//>
-      <${Figure} name="Out${whose}" note="to consumers">${bytesPerSecond(last('bytes_out'))}<//>
-      <${Figure} name="Produce p99" note="flush ${millis(last('flush_p99_ms') || null)}">${millis(last('produce_p99_ms') || null)}<//>
-      <${Figure} name="Fetch p99" note="with its wait">${millis(last('fetch_p99_ms') || null)}<//>
+      <${Figure} name="In${whose}" note=${without || perSecond(last('records_in')).replace('/s', ' records/s')}>${orUnknown(bytesPerSecond, last('bytes_in'))}<//>
+      <${Figure} name="Out${whose}" note="to consumers">${orUnknown(bytesPerSecond, last('bytes_out'))}<//>
+      <${Figure} name="Produce p99" note="flush ${millis(last('flush_p99_ms') || null)}">${without ? 'unknown' : millis(last('produce_p99_ms') || null)}<//>
+      <${Figure} name="Fetch p99" note="with its wait">${without ? 'unknown' : millis(last('fetch_p99_ms') || null)}<//>
     </dl>
     <${Traffic} traffic=${traffic} />`;
 }

@@ -9,7 +9,7 @@ import { Page } from '../components/Page.js';
 import { SearchBox } from '../components/SearchBox.js';
 import { Table, VirtualTable } from '../components/Table.js';
 import { ChangeButton, Choice, Nodes, PageHead } from '../components/parts.js';
-import { Empty, Failed, Loaded, Loading, Problem } from '../components/states.js';
+import { Empty, Failed, Incomplete, Loaded, Loading, Problem } from '../components/states.js';
 import { partitionLink } from './links.js';
 import { ElectDialog } from './partition-changes.js';
 import { ReassignDialog } from './reassign.js';
@@ -96,7 +96,7 @@ function PartitionList({ state, search }) {
       </span>
     </div>
     ${pages.total === 0
-      ? html`<${Empty} icon="check" title=${search ? `No such partition with “${search}” in its topic` : NOTHING[state][0]}>${search ? '' : NOTHING[state][1]}<//>`
+      ? !pages.error && html`<${Empty} icon="check" title=${search ? `No such partition with “${search}” in its topic` : NOTHING[state][0]}>${search ? '' : NOTHING[state][1]}<//>`
       : html`<${VirtualTable} label="Partitions" columns=${columns} pages=${pages} rowKey=${id} />`}
     ${dialog === 'elect' && html`<${ElectDialog} partitions=${partitions} onClose=${() => setDialog('')} onDone=${done} />`}
     ${dialog === 'reassign' && html`<${ReassignDialog} partitions=${partitions} onClose=${() => setDialog('')} onDone=${done} />`}`;
@@ -112,8 +112,8 @@ const HOT_COLUMNS = [
 
 function Hottest() {
   const load = useLoad((signal) => get('/admin/hot-partitions', { limit: HOTTEST }, signal), [], { everyMs: 5_000 });
-  return html`<${Loaded} from=${load} what="Asking the brokers what is hot">${({ partitions }) =>
+  return html`<${Loaded} from=${load} what="Asking the brokers what is hot">${({ partitions, unanswered }) => html`<${Incomplete} unanswered=${unanswered} what="Partitions" />${
     partitions.length === 0
-      ? html`<${Empty} icon="check" title="Nothing moves">No partition was written to or read in the last seconds.<//>`
-      : html`<${Table} low=${false} label="Hottest partitions" columns=${HOT_COLUMNS} rows=${partitions} rowKey=${id} />`}<//>`;
+      ? !unanswered.length && html`<${Empty} icon="check" title="Nothing moves">No partition was written to or read in the last seconds.<//>`
+      : html`<${Table} low=${false} label="Hottest partitions" columns=${HOT_COLUMNS} rows=${partitions} rowKey=${id} />`}`}<//>`;
 }

@@ -6,7 +6,7 @@ import { bytes, count, duration, plural } from '../lib/format.js';
 import { Page } from '../components/Page.js';
 import { Table } from '../components/Table.js';
 import { Badge, PageHead } from '../components/parts.js';
-import { Empty, Loaded } from '../components/states.js';
+import { Empty, Incomplete, Loaded } from '../components/states.js';
 
 const COLUMNS = [
   { key: 'name', title: 'Table', cell: ({ name }) => html`<${Link} href=${path`/console/tables/${name}`}>${name}<//>` },
@@ -26,8 +26,9 @@ export default function TablesPage() {
   const tables = load.value?.tables ?? [];
   return html`<${Page}>
     <${PageHead} title="Tables" about=${load.value ? plural(tables.length, 'topic is a table', 'topics are tables') : ' '} />
+    <${Incomplete} unanswered=${load.value?.unanswered} what="Tables" />
     <${Loaded} from=${load} what="Asking for the tables">${() => (tables.length === 0
-      ? html`<${Empty} icon="tables" title="No topic is a table">Set <code>table.enable</code> in the settings of a topic, and Spark, Trino, DuckDB and others read it with SQL.<//>`
+      ? !load.value.unanswered.length && html`<${Empty} icon="tables" title="No topic is a table">Set <code>table.enable</code> in the settings of a topic, and Spark, Trino, DuckDB and others read it with SQL.<//>`
       : html`<${Table} label="Tables" columns=${COLUMNS} rows=${tables} rowKey=${({ name }) => name} />`)}<//>
   <//>`;
 }

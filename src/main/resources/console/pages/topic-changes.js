@@ -67,6 +67,6 @@ export function DeleteTopicDialog({ topic, onDone, onClose }) {
   return html`<${PlanDialog} title="Delete ${topic}" action="Delete topic" confirm=${topic}
       run=${(dryRun) => remove(path`/admin/topics/${topic}`, { dry_run: dryRun })}
       done="${topic} is deleted." onDone=${onDone} onClose=${onClose}
-      plan=${(plan) => html`<p>The topic, ${plural(plan.partitions, 'partition')} and <strong>${plural(plan.use.records, 'record')}</strong> (${bytes(plan.use.bytes)}) would be deleted
+      plan=${(plan) => html`<p>The topic, ${plural(plan.partitions, 'partition')} and <strong>${plan.use.records === null ? 'an unknown number of records' : plural(plan.use.records, 'record')}</strong> (${plan.use.bytes === null ? 'size unknown' : bytes(plan.use.bytes)}) would be deleted
         for good, on all brokers. Positions that groups have in it lose their meaning.</p><${Use} use=${plan.use} />`} />`;
 }

@@ -2,7 +2,7 @@ import { useMemo, useState } from '../vendor/preact-hooks.js';
 import { html } from '../lib/html.js';
 import { get, path } from '../lib/api.js';
 import { localPages, useLoad } from '../lib/load.js';
-import { bytes, count } from '../lib/format.js';
+import { bytes, count, orUnknown } from '../lib/format.js';
 import { sorted, VirtualTable } from '../components/Table.js';
 import { Badge, Nodes } from '../components/parts.js';
 import { Problem } from '../components/states.js';
@@ -13,16 +13,17 @@ const COLUMNS = [
   { key: 'partition', title: 'Partition', sortable: true, width: '108px', cell: (row) => partitionLink(row, row.partition) },
   { key: 'replicas', title: 'Replicas', least: 100, about: 'The leader is filled; dashed means not in sync', cell: (row) => html`<${Nodes} partition=${row} />` },
   { key: 'state', title: 'State', width: '150px', cell: (row) => html`<${PartitionState} partition=${row} />` },
-  { key: 'start', title: 'First offset', number: true, sortable: true, width: '128px', cell: ({ start }) => count(start) },
-  { key: 'end', title: 'End offset', number: true, sortable: true, width: '128px', cell: ({ end }) => count(end) },
-  { key: 'size', title: 'Size', number: true, sortable: true, width: '100px', cell: ({ size }) => bytes(size) },
-  { key: 'lag', title: 'Replica lag', number: true, sortable: true, width: '116px', about: 'Records that the slowest replica lacks', cell: ({ lag }) => count(lag) },
+  { key: 'start', title: 'First offset', number: true, sortable: true, width: '128px', cell: ({ start }) => orUnknown(count, start) },
+  { key: 'end', title: 'End offset', number: true, sortable: true, width: '128px', cell: ({ end }) => orUnknown(count, end) },
+  { key: 'size', title: 'Size', number: true, sortable: true, width: '100px', cell: ({ size }) => orUnknown(bytes, size) },
+  { key: 'lag', title: 'Replica lag', number: true, sortable: true, width: '116px', about: 'Records that the slowest replica lacks', cell: ({ lag }) => orUnknown(count, lag) },
 ];
 
 const REMOTE = { key: 'stored', title: 'In the store', number: true, sortable: true, width: '124px', about: 'Bytes in the object store', cell: ({ stored }) => bytes(stored) };
 
 export function PartitionState({ partition }) {
   if (partition.leader < 0) return html`<${Badge} tone="bad">offline<//>`;
+  if (partition.stale) return html`<${Badge} tone="warn">unknown<//>`;
   if (partition.adding.length || partition.removing.length) return html`<${Badge} tone="accent">moving<//>`;
   if (partition.under_replicated) return html`<${Badge} tone="warn">under-replicated<//>`;
   return html`<span class="quiet">good</span>`;
@@ -32,13 +33,15 @@ export function PartitionState({ partition }) {
 function row(registered, described) {
   const leader = described?.replicas.find(({ broker }) => broker === registered.leader);
   const lags = described?.replicas.filter(({ broker }) => broker !== registered.leader).map(({ lag }) => lag).filter((lag) => lag !== null) ?? [];
+  const ofLeader = (field) => described && (leader?.[field] ?? null);
+  const complete = leader && lags.length === registered.replicas.length - 1;
   return {
     ...registered,
-    start: leader?.log_start_offset,
-    end: leader?.high_watermark,
-    size: leader?.size_bytes,
+    start: ofLeader('log_start_offset'),
+    end: ofLeader('high_watermark'),
+    size: ofLeader('size_bytes'),
     stored: registered.remote?.size_bytes ?? 0,
-    lag: described && (lags.length ? Math.max(...lags) : registered.replicas.length > 1 ? undefined : 0),
+    lag: described && (complete ? Math.max(0, ...lags) : null),
   };
 }
 

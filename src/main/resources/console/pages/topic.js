@@ -4,7 +4,7 @@ import { get, patch, path } from '../lib/api.js';
 import { useLoad } from '../lib/load.js';
 import { useNoCreation, useSeesCluster } from '../lib/rights.js';
 import { Link, navigate, partOf, useQuery } from '../lib/router.js';
-import { bytes, bytesPerSecond, compact, count, duration, perSecond, plural } from '../lib/format.js';
+import { bytes, bytesPerSecond, compact, count, duration, orUnknown, perSecond, plural } from '../lib/format.js';
 import { Icon } from '../components/Icon.js';
 import { Page } from '../components/Page.js';
 import { Settings } from '../components/Settings.js';
@@ -104,10 +104,10 @@ function Figures({ topic, figures, configs }) {
   const sizeBound = size === undefined ? ' ' : size === NO_BOUND ? 'no bound on size' : `${bytes(Number(size))} a partition`;
   return html`<dl class="figures">
     <${Figure} name="Partitions" note=${replicas(topic.partitions)}>${count(topic.partitions.length)}<//>
-    <${Figure} name="Records" note="between start and end">${compact(figures?.records)}<//>
-    <${Figure} name="Size" note="logs of the leaders">${bytes(figures?.size_bytes)}<//>
-    <${Figure} name="In" note=${perSecond(figures?.records_in_per_s).replace('/s', ' records/s')}>${bytesPerSecond(figures?.bytes_in_per_s)}<//>
-    <${Figure} name="Out" note="to consumers">${bytesPerSecond(figures?.bytes_out_per_s)}<//>
+    <${Figure} name="Records" note="between start and end">${orUnknown(compact, figures?.records)}<//>
+    <${Figure} name="Size" note="logs of the leaders">${orUnknown(bytes, figures?.size_bytes)}<//>
+    <${Figure} name="In" note=${perSecond(figures?.records_in_per_s).replace('/s', ' records/s')}>${orUnknown(bytesPerSecond, figures?.bytes_in_per_s)}<//>
+    <${Figure} name="Out" note="to consumers">${orUnknown(bytesPerSecond, figures?.bytes_out_per_s)}<//>
     ${cleanup.includes('delete')
       ? html`<${Figure} name="Retention" note=${sizeBound}>${age === undefined ? '–' : duration(Number(age))}<//>`
       : html`<${Figure} name="Retention" note="whatever its age">last of each key<//>`}

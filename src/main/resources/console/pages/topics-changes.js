@@ -3,7 +3,7 @@ import { useState } from '../vendor/preact-hooks.js';
 import { html } from '../lib/html.js';
 import { get, patch, path, post, remove } from '../lib/api.js';
 import { useLoad } from '../lib/load.js';
-import { bytes, count, plural } from '../lib/format.js';
+import { bytes, count, orUnknown, plural } from '../lib/format.js';
 import { Losses } from '../components/Consequences.js';
 import { Field } from '../components/Field.js';
 import { PlanDialog } from '../components/PlanDialog.js';
@@ -27,15 +27,16 @@ const done = (answers) => answers.filter(({ refused }) => !refused).length;
 
 const COLUMNS = [
   { key: 'topic', title: 'Topic', cell: ({ topic }) => topic },
-  { key: 'records', title: 'Records', number: true, width: '120px', cell: ({ plan, refused }) => (refused ? '–' : count(plan.use?.records)) },
-  { key: 'size', title: 'Size', number: true, width: '100px', cell: ({ plan, refused }) => (refused ? '–' : bytes(plan.use?.bytes)) },
-  { key: 'use', title: 'Read by', cell: ({ plan, refused }) => (refused ? html`<span class="quiet">${refused.message}</span>` : plan.use?.groups.map(({ group_id: id }) => id).join(', ') || html`<span class="quiet">no group</span>`) },
+  { key: 'records', title: 'Records', number: true, width: '120px', cell: ({ plan, refused }) => (refused ? '–' : orUnknown(count, plan.use?.records)) },
+  { key: 'size', title: 'Size', number: true, width: '100px', cell: ({ plan, refused }) => (refused ? '–' : orUnknown(bytes, plan.use?.bytes)) },
+  { key: 'use', title: 'Read by', cell: ({ plan, refused }) => (refused ? html`<span class="quiet">${refused.message}</span>` : plan.use?.groups.map(({ group_id: id }) => id).join(', ') || html`<span class="quiet">${plan.use?.unanswered.length ? 'unknown' : 'no group'}</span>`) },
 ];
 
 const sum = (answers, field) => answers.reduce((all, { plan }) => all + (plan?.use?.[field] ?? 0), 0);
 
 function Gone({ answers, children }) {
-  return html`<p><strong>${plural(sum(answers, 'records'), 'record')}</strong> (${bytes(sum(answers, 'bytes'))}) in ${plural(done(answers), 'topic')} would be deleted for good. ${children}</p>
+  const unknown = answers.some(({ plan }) => plan?.use?.records === null);
+  return html`<p><strong>${unknown ? 'An unknown number of records' : plural(sum(answers, 'records'), 'record')}</strong> (${unknown ? 'size unknown' : bytes(sum(answers, 'bytes'))}) in ${plural(done(answers), 'topic')} would be deleted for good. ${children}</p>
     <${Table} label="Topics" columns=${COLUMNS} rows=${answers} rowKey=${({ topic }) => topic} />`;
 }
 

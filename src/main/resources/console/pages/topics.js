@@ -6,7 +6,7 @@ import { useKey } from '../lib/keys.js';
 import { useReadOnly } from '../lib/live.js';
 import { useNoCreation, useSeesCluster } from '../lib/rights.js';
 import { navigate, useQuery } from '../lib/router.js';
-import { bytes, bytesPerSecond, compact, count, plural } from '../lib/format.js';
+import { bytes, bytesPerSecond, compact, count, orUnknown, plural } from '../lib/format.js';
 import { Page } from '../components/Page.js';
 import { Icon } from '../components/Icon.js';
 import { SearchBox } from '../components/SearchBox.js';
@@ -27,15 +27,16 @@ const columns = (chosen, choose, owned) => [
   { key: 'state', title: 'State', spare: true, width: '160px', cell: (topic) => html`<${TopicState} topic=${topic} />` },
   { key: 'partitions', title: 'Partitions', spare: true, number: true, sortable: true, width: '116px', cell: ({ partitions }) => count(partitions) },
   { key: 'replication_factor', title: 'Replicas', spare: true, number: true, width: '90px', cell: ({ replication_factor: replicas }) => replicas },
-  { key: 'records', title: 'Records', number: true, sortable: true, width: '108px', cell: ({ records }) => compact(records) },
-  { key: 'size', title: 'Size', number: true, sortable: true, width: '100px', about: 'Logs of the leaders', cell: (topic) => bytes(topic.size_bytes) },
-  { key: 'rate', title: 'In', spare: true, number: true, sortable: true, width: '110px', cell: (topic) => bytesPerSecond(topic.bytes_in_per_s) },
-  { key: 'out', title: 'Out', spare: true, number: true, width: '110px', cell: (topic) => bytesPerSecond(topic.bytes_out_per_s) },
+  { key: 'records', title: 'Records', number: true, sortable: true, width: '108px', cell: ({ records }) => orUnknown(compact, records) },
+  { key: 'size', title: 'Size', number: true, sortable: true, width: '100px', about: 'Logs of the leaders', cell: (topic) => orUnknown(bytes, topic.size_bytes) },
+  { key: 'rate', title: 'In', spare: true, number: true, sortable: true, width: '110px', cell: (topic) => orUnknown(bytesPerSecond, topic.bytes_in_per_s) },
+  { key: 'out', title: 'Out', spare: true, number: true, width: '110px', cell: (topic) => orUnknown(bytesPerSecond, topic.bytes_out_per_s) },
 ];
 
 function TopicState({ topic }) {
   if (topic.leaderless) return html`<${Badge} tone="bad">${topic.leaderless} offline<//>`;
   if (topic.under_replicated) return html`<${Badge} tone="warn">${topic.under_replicated} under-replicated<//>`;
+  if (topic.records === null || topic.leaderless === null) return html`<${Badge} tone="warn">unknown<//>`;
   return topic.internal ? html`<${Badge}>internal<//>` : html`<span class="quiet">good</span>`;
 }
 

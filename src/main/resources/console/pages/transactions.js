@@ -3,14 +3,14 @@ import { html } from '../lib/html.js';
 import { get, path, post } from '../lib/api.js';
 import { useLoad, usePages } from '../lib/load.js';
 import { useQuery } from '../lib/router.js';
-import { count, duration, exactTime, plural } from '../lib/format.js';
+import { count, duration, exactTime, listed, plural } from '../lib/format.js';
 import { Dialog } from '../components/Dialog.js';
 import { Page } from '../components/Page.js';
 import { PlanDialog } from '../components/PlanDialog.js';
 import { SearchBox } from '../components/SearchBox.js';
 import { Table, VirtualTable } from '../components/Table.js';
 import { Badge, ChangeButton, Choice, PageHead } from '../components/parts.js';
-import { Empty, Failed, Loaded, Loading, Problem } from '../components/states.js';
+import { Empty, Failed, Incomplete, Loaded, Loading, Problem } from '../components/states.js';
 
 const PAGE_SIZE = 100;
 const STATES = [['', 'Open'], ['all', 'All']];
@@ -31,7 +31,7 @@ export default function TransactionsPage() {
   const [aborting, setAborting] = useState('');
   const ask = async (page, signal) => {
     const found = await get('/admin/transactions', { search, state: state || 'open', page, page_size: PAGE_SIZE }, signal);
-    return { total: found.total, rows: found.transactions };
+    return { total: found.total, rows: found.transactions, unanswered: found.unanswered };
   };
   const pages = usePages(ask, [search, state], { pageSize: PAGE_SIZE, everyMs: 3_000 });
   const columns = [
@@ -44,7 +44,7 @@ export default function TransactionsPage() {
     { key: 'coordinator', title: 'Coordinator', number: true, width: '110px', cell: ({ coordinator }) => coordinator },
     { key: 'abort', title: 'Change', stays: true, width: '100px', cell: (transaction) => transaction.state === 'Ongoing' && html`<${ChangeButton} needs=${{ transaction: 'WRITE', of: transaction.transactional_id }} class="danger" onClick=${() => setAborting(transaction.transactional_id)}>Abort<//>` },
   ];
-  const about = pages.total === undefined ? ' ' : plural(pages.total, state ? 'transactional id' : 'open transaction');
+  const about = pages.total === undefined ? ' ' : listed(pages, state ? 'transactional id' : 'open transaction');
   return html`<${Page} fills>
     <${PageHead} title="Transactions" about=${about} />
     <div class="bar">
@@ -52,6 +52,7 @@ export default function TransactionsPage() {
       <${Choice} label="State" options=${STATES} value=${state} onChange=${(value) => setQuery({ state: value })} />
     </div>
     ${pages.error && pages.total !== undefined && html`<${Problem} error=${pages.error} />`}
+    <${Incomplete} unanswered=${pages.unanswered} what="Transactions" />
     <${List} pages=${pages} columns=${columns} open=${!state} />
     ${id && html`<${TransactionDialog} id=${id} onClose=${() => setQuery({ id: '' })} />`}
     ${aborting && html`<${AbortDialog} id=${aborting} onClose=${() => setAborting('')} onDone=${pages.reload} />`}
@@ -61,6 +62,7 @@ export default function TransactionsPage() {
 function List({ pages, columns, open }) {
   if (pages.total === undefined) return pages.error ? html`<${Failed} error=${pages.error} retry=${pages.reload} />` : html`<${Loading} />`;
   if (pages.total === 0) {
+    if (pages.unanswered.length) return null;
     return open
       ? html`<${Empty} title="No transaction is open" icon="check">One that stays open holds back every reader of committed records.<//>`
       : html`<${Empty} title="No transactional id is known">A producer with a transactional.id is shown here as soon as it begins.<//>`;

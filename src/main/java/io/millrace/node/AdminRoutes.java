@@ -137,6 +137,7 @@ final class AdminRoutes {
                 nodes);
         new AdminTopicResource(
                         services.cluster(),
+                        insight.quorum(),
                         changing.topics(),
                         tentative.topics(),
                         changing.configs(),
@@ -169,7 +170,13 @@ final class AdminRoutes {
         new GroupWatchResource(services.insight(), services.coordinators(), forwarded).addTo(routes);
         new StreamsGroupResource(services.groups(), services.coordinators(), forwarded).addTo(routes);
         AdminBrokerResource brokers = new AdminBrokerResource(
-                services.cluster(), changing.configs(), services.logDirs(), forwarded, effects, config.nodeId());
+                services.cluster(),
+                insight.quorum(),
+                changing.configs(),
+                services.logDirs(),
+                forwarded,
+                effects,
+                config.nodeId());
         brokers.addTo(routes);
         return brokers;
     }
@@ -217,11 +224,12 @@ final class AdminRoutes {
                 clock,
                 clock::nowMs,
                 config.nodeId());
-        AlertBoard board = new AlertBoard(services.cluster(), here, services.configs(), nodes, clock, clock::nowMs);
+        AlertBoard board = new AlertBoard(
+                services.cluster(), insight.quorum(), here, services.configs(), nodes, clock, clock::nowMs);
         long intervalMs = config.groups().alerts().checkIntervalMs();
         board.start(vertx, intervalMs);
-        BooleanSupplier isOurs =
-                () -> serves.getAsBoolean() && services.cluster().image().controllerId() == config.nodeId();
+        BooleanSupplier isOurs = () -> serves.getAsBoolean()
+                && insight.quorum().get().isReporter(services.cluster().image(), config.nodeId());
         AlertDelivery delivery = new AlertDelivery(
                 vertx, board, services.configs(), services.cluster(), clock, clock::nowMs, isOurs, intervalMs);
         delivery.start();

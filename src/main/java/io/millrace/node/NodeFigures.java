@@ -1,5 +1,6 @@
 package io.millrace.node;
 
+import io.millrace.cluster.ClusterImage;
 import io.millrace.cluster.ClusterView;
 import io.millrace.cluster.MinInsyncReplicas;
 import io.millrace.metrics.Exposition;
@@ -21,6 +22,7 @@ import io.millrace.service.figures.PartitionFigures;
 import io.millrace.service.figures.PartitionInstances;
 import io.millrace.service.figures.ProcessFigures;
 import io.millrace.service.figures.QueueFigures;
+import io.millrace.service.figures.QuorumStatus;
 import io.millrace.service.figures.ReplicaFigures;
 import io.millrace.service.figures.RequestFigures;
 import io.millrace.service.figures.TrafficFigures;
@@ -49,7 +51,18 @@ final class NodeFigures {
         this.coldReads = partitions.open().coldReads();
         this.partitions = partitions.owners();
         this.minInsyncReplicas = new MinInsyncReplicas(node.config(), cluster);
-        this.replicas = new ReplicaFigures(cluster, directory, minInsyncReplicas::applyAsInt, node.nodeId());
+        this.replicas =
+                new ReplicaFigures(cluster, this::quorum, directory, minInsyncReplicas::applyAsInt, node.nodeId());
+    }
+
+    private QuorumStatus quorum() {
+        ClusterImage image = cluster.image();
+        return QuorumStatus.of(
+                image,
+                node.foundation()
+                        .cluster()
+                        .map(part -> part.membership().members().keySet())
+                        .orElse(image.brokers().keySet()));
     }
 
     /** Counts changes of in-sync sets from the first image on. */
@@ -71,7 +84,8 @@ final class NodeFigures {
                 new QueueFigures(insight.instances()),
                 new TrafficFigures(directory, series),
                 replicas,
-                new PartitionFigures(cluster, directory, minInsyncReplicas::applyAsInt, node.nodeId(), series * 20),
+                new PartitionFigures(
+                        cluster, this::quorum, directory, minInsyncReplicas::applyAsInt, node.nodeId(), series * 20),
                 new FlushFigures(partitions.flushes()),
                 new RequestFigures(endpoint.requests(), endpoint::connectionCount, endpoint::requestBytes),
                 out -> offlineDirectories(out, logs),
@@ -107,6 +121,7 @@ final class NodeFigures {
                 new LocalReplicas(directory, coldReads),
                 new LogTimes(directory, coldReads),
                 new KeyRanking(directory, coldReads),
-                new PartitionInstances(partitions));
+                new PartitionInstances(partitions),
+                this::quorum);
     }
 }

@@ -3,6 +3,7 @@ package io.millrace.node;
 import io.millrace.common.SystemClock;
 import io.millrace.config.BrokerConfig;
 import io.millrace.config.HttpConfig;
+import io.millrace.http.RouteTable;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.FakeCluster;
 import io.millrace.testkit.FreePorts;
@@ -10,6 +11,7 @@ import io.millrace.testkit.HttpProbe;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +25,7 @@ final class ThreeHttpNodes implements AutoCloseable {
     final List<Integer> kafkaPorts = new ArrayList<>();
     private final Vertx vertx = Vertx.vertx();
     private final FakeCluster cluster = new FakeCluster();
+    private final List<FakeCluster.Store> stores = new ArrayList<>();
     private final Map<Integer, MillraceBroker> nodes = new HashMap<>();
 
     ThreeHttpNodes(Path dir, String... settings) throws Exception {
@@ -46,8 +49,9 @@ final class ThreeHttpNodes implements AutoCloseable {
             }
             UUID incarnation = UUID.randomUUID();
             cluster.join(node, incarnation);
+            stores.add(cluster.store());
             ClusterLink link =
-                    new ClusterLink(vertx, cluster.store(), cluster, incarnation, Optional.empty(), why -> {});
+                    new ClusterLink(vertx, stores.get(node - 1), cluster, incarnation, Optional.empty(), why -> {});
             nodes.put(node, MillraceBroker.start(config, SystemClock.INSTANCE, link));
             if (httpPort != HttpConfig.OFF) {
                 http.add(new HttpProbe("http://127.0.0.1:" + httpPort));
@@ -63,6 +67,17 @@ final class ThreeHttpNodes implements AutoCloseable {
     /** A client of the node at a place, counted from 0; places go round. */
     HttpProbe http(int place) {
         return http.get(place % http.size());
+    }
+
+    /** The routes that every node serves. */
+    RouteTable routes() {
+        return nodes.values().iterator().next().routes();
+    }
+
+    /** No node can change the metadata any more, and some drop out of the membership while it still lists them as active. */
+    void crashWithoutQuorum(int... nodeIds) {
+        stores.forEach(FakeCluster.Store::cutOff);
+        Arrays.stream(nodeIds).forEach(cluster::leave);
     }
 
     String bootstrap() {

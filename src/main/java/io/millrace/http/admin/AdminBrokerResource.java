@@ -19,6 +19,7 @@ import io.millrace.http.Problems;
 import io.millrace.http.RequestRefused;
 import io.millrace.http.RouteTable;
 import io.millrace.http.cluster.ForwardedRequests;
+import io.millrace.service.figures.QuorumStatus;
 import io.millrace.service.metadata.ConfigService;
 import io.millrace.service.node.LogDirService;
 import io.millrace.service.node.LogDirService.LogDirFacts;
@@ -27,6 +28,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * The cluster and its brokers: state, configs, log directories; a broker answers for itself, whichever is asked. Thread-safe because
@@ -34,8 +36,13 @@ import java.util.List;
  */
 public final class AdminBrokerResource {
     private static final int TIMEOUT_MS = 10_000;
+    private static final int NO_CONTROLLER = -1;
+
+    /** The state of a broker that this node is not connected to, and that the metadata does not list as fenced. */
+    private static final String UNREACHABLE = "UNREACHABLE";
 
     private final ClusterView cluster;
+    private final Supplier<QuorumStatus> quorum;
     private final ConfigService configs;
     private final LogDirService logDirs;
     private final ForwardedRequests forwarded;
@@ -44,12 +51,14 @@ public final class AdminBrokerResource {
 
     public AdminBrokerResource(
             ClusterView cluster,
+            Supplier<QuorumStatus> quorum,
             ConfigService configs,
             LogDirService logDirs,
             ForwardedRequests forwarded,
             RetentionEffects effects,
             int nodeId) {
         this.cluster = cluster;
+        this.quorum = quorum;
         this.configs = configs;
         this.logDirs = logDirs;
         this.forwarded = forwarded;
@@ -91,6 +100,7 @@ public final class AdminBrokerResource {
     /** What the cluster is made of and what is wrong with it. */
     public JsonObject overview() {
         ClusterImage image = cluster.image();
+        QuorumStatus status = quorum.get();
         JsonObject counts = new JsonObject();
         long[] count = new long[4];
         image.topicsByName()
@@ -103,31 +113,41 @@ public final class AdminBrokerResource {
                 }));
         counts.put("topics", image.topicsByName().size())
                 .put("partitions", count[0])
-                .put("under_replicated", count[1])
-                .put("leaderless", count[2])
+                .put("under_replicated", status.isLost() ? null : count[1])
+                .put("leaderless", status.isLost() ? null : count[2])
                 .put("reassigning", count[3]);
         return new JsonObject()
                 .put("cluster_id", image.clusterId())
                 .put("metadata_version", image.version())
-                .put("controller", image.controllerId())
+                .put("controller", status.isLost() ? NO_CONTROLLER : image.controllerId())
+                .put("quorum", toJson(status))
                 .put("answered_by", nodeId)
                 .put("counts", counts)
-                .put("brokers", brokersOf(image));
+                .put("brokers", brokersOf(image, status));
+    }
+
+    private static JsonObject toJson(QuorumStatus status) {
+        return new JsonObject()
+                .put("available", !status.isLost())
+                .put("connected", status.connected())
+                .put("unreachable", status.unreachable())
+                .put("message", status.isLost() ? status.message() : null);
     }
 
     private Future<ApiReply> brokers(ApiRequest request) {
-        return Future.succeededFuture(ApiReply.json(new JsonObject().put("brokers", brokersOf(cluster.image()))));
+        return Future.succeededFuture(
+                ApiReply.json(new JsonObject().put("brokers", brokersOf(cluster.image(), quorum.get()))));
     }
 
-    private static JsonArray brokersOf(ClusterImage image) {
+    private static JsonArray brokersOf(ClusterImage image, QuorumStatus status) {
         JsonArray brokers = new JsonArray();
         image.brokers().values().stream()
                 .sorted(Comparator.comparingInt(BrokerRegistration::nodeId))
-                .forEach(broker -> brokers.add(toJson(image, broker)));
+                .forEach(broker -> brokers.add(toJson(image, broker, status)));
         return brokers;
     }
 
-    private static JsonObject toJson(ClusterImage image, BrokerRegistration broker) {
+    private static JsonObject toJson(ClusterImage image, BrokerRegistration broker, QuorumStatus status) {
         long leads = image.topicsByName().values().stream()
                 .flatMap(topic -> topic.partitions().stream())
                 .filter(partition -> partition.leader() == broker.nodeId())
@@ -136,6 +156,8 @@ public final class AdminBrokerResource {
                 .flatMap(topic -> topic.partitions().stream())
                 .filter(partition -> partition.replicas().contains(broker.nodeId()))
                 .count();
+        boolean unreachable = broker.state() != BrokerRegistration.State.FENCED
+                && status.unreachable().contains(broker.nodeId());
         JsonArray endpoints = new JsonArray();
         broker.endpoints()
                 .forEach(endpoint -> endpoints.add(new JsonObject()
@@ -144,12 +166,12 @@ public final class AdminBrokerResource {
                         .put("port", endpoint.port())));
         return new JsonObject()
                 .put("id", broker.nodeId())
-                .put("state", broker.state().name())
+                .put("state", unreachable ? UNREACHABLE : broker.state().name())
                 .put("draining", broker.draining())
                 .put("rack", broker.rack().orElse(null))
                 .put("broker_epoch", broker.brokerEpoch())
-                .put("controller", image.controllerId() == broker.nodeId())
-                .put("leads", leads)
+                .put("controller", status.isController(image, broker.nodeId()))
+                .put("leads", status.isLost() ? null : leads)
                 .put("replicas", replicas)
                 .put("endpoints", endpoints);
     }

@@ -26,9 +26,12 @@ import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.JsonFields;
 import io.millrace.http.Page;
+import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
+import io.millrace.http.RequestRefused;
 import io.millrace.http.RouteTable;
 import io.millrace.http.bridge.TopicViews;
+import io.millrace.service.figures.QuorumStatus;
 import io.millrace.service.metadata.ConfigService;
 import io.millrace.service.metadata.TopicService;
 import io.vertx.core.Future;
@@ -39,6 +42,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Topics with everything about them: lists, configs, more partitions, deletion. Thread-safe because it has no mutable state. */
 public final class AdminTopicResource {
@@ -50,6 +54,7 @@ public final class AdminTopicResource {
             .thenComparing(TopicRegistration::name);
 
     private final ClusterView cluster;
+    private final Supplier<QuorumStatus> quorum;
     private final TopicViews views;
     private final TopicService topics;
     private final TopicService tentative;
@@ -65,6 +70,7 @@ public final class AdminTopicResource {
      */
     public AdminTopicResource(
             ClusterView cluster,
+            Supplier<QuorumStatus> quorum,
             TopicService topics,
             TopicService tentative,
             ConfigService configs,
@@ -75,6 +81,7 @@ public final class AdminTopicResource {
         this.use = use;
         this.effects = effects;
         this.cluster = cluster;
+        this.quorum = quorum;
         this.views = new TopicViews(cluster);
         this.topics = topics;
         this.tentative = tentative;
@@ -130,16 +137,18 @@ public final class AdminTopicResource {
         return figures.of(shown).map(known -> reply(page, sorted, known));
     }
 
-    private static ApiReply reply(Page page, List<TopicRegistration> topics, Map<String, JsonObject> known) {
+    private ApiReply reply(Page page, List<TopicRegistration> topics, Map<String, JsonObject> known) {
+        boolean stale = quorum.get().isLost();
         return page.reply(
                 "topics",
                 topics,
                 topic -> known.getOrDefault(topic.name(), new JsonObject())
                         .copy()
-                        .mergeIn(summary(topic)));
+                        .mergeIn(summary(topic, stale)));
     }
 
-    private static JsonObject summary(TopicRegistration topic) {
+    /** Without a quorum the metadata is stale, and the health of the partitions is unknown. */
+    private static JsonObject summary(TopicRegistration topic, boolean stale) {
         long underReplicated = topic.partitions().stream()
                 .filter(Partitions::isUnderReplicated)
                 .count();
@@ -154,8 +163,8 @@ public final class AdminTopicResource {
                 .put(
                         "replication_factor",
                         topic.partitions().get(0).targetReplicas().size())
-                .put("under_replicated", underReplicated)
-                .put("leaderless", leaderless)
+                .put("under_replicated", stale ? null : underReplicated)
+                .put("leaderless", stale ? null : leaderless)
                 .put("overrides", topic.overrides().size())
                 .put("description", about(topic, "description"))
                 .put("owner", about(topic, "owner"))
@@ -171,11 +180,13 @@ public final class AdminTopicResource {
         ClusterImage image = cluster.image();
         TopicRegistration topic = views.topic(request);
         JsonArray partitions = new JsonArray();
-        topic.partitions().forEach(partition -> partitions.add(Partitions.toJson(image, topic.name(), partition)));
+        boolean stale = quorum.get().isLost();
+        topic.partitions()
+                .forEach(partition -> partitions.add(Partitions.toJson(image, topic.name(), partition, stale)));
         JsonObject overrides = new JsonObject();
         topic.overrides().forEach(overrides::put);
         return Future.succeededFuture(
-                ApiReply.json(summary(topic).put("overrides", overrides).put("partitions", partitions)));
+                ApiReply.json(summary(topic, stale).put("overrides", overrides).put("partitions", partitions)));
     }
 
     private Future<ApiReply> configs(ApiRequest request) {
@@ -251,6 +262,13 @@ public final class AdminTopicResource {
         ClusterImage image = views.image(request);
         Page page = Page.of(request);
         PartitionFilter filter = PartitionFilter.of(request);
+        QuorumStatus status = quorum.get();
+        if (status.isLost() && filter.isAboutHealth()) {
+            throw new RequestRefused(
+                    ProblemCode.NOT_READY,
+                    "No quorum: writes are rejected, and it is unknown which partitions are offline or under-replicated."
+                            + " Start the brokers that are down, or query another node.");
+        }
         long broker = request.queryNumber("broker", ANY_BROKER, 0, Integer.MAX_VALUE);
         List<Place> found = new ArrayList<>();
         image.topicsByName().values().stream()
@@ -261,7 +279,9 @@ public final class AdminTopicResource {
                         .filter(partition ->
                                 broker == ANY_BROKER || partition.replicas().contains((int) broker))
                         .forEach(partition -> found.add(new Place(topic.name(), partition))));
-        return Future.succeededFuture(
-                page.reply("partitions", found, place -> Partitions.toJson(image, place.topic(), place.partition())));
+        return Future.succeededFuture(page.reply(
+                "partitions",
+                found,
+                place -> Partitions.toJson(image, place.topic(), place.partition(), status.isLost())));
     }
 }

@@ -5,6 +5,7 @@ import static io.millrace.http.Needs.onTransaction;
 import static io.millrace.security.access.Operation.DESCRIBE;
 import static io.millrace.security.access.Operation.WRITE;
 
+import io.millrace.cluster.InternalTopics;
 import io.millrace.common.Clock;
 import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.transaction.ListTransactions;
@@ -109,13 +110,15 @@ public final class AdminTransactionResource {
     private Future<ApiReply> list(ApiRequest request) {
         Page page = Page.of(request);
         states(request);
-        return nodes.ask(LIST_HERE, request).map(answers -> {
-            List<JsonObject> found = new ArrayList<>(answers.found());
-            found.removeIf(transaction -> !page.finds(transaction.getString("transactional_id"))
-                    || !request.rights().see(ResourceKind.TRANSACTIONAL_ID, transaction.getString("transactional_id")));
-            found.sort(OLDEST_FIRST);
-            return page.reply("transactions", found, transaction -> transaction, answers.unanswered());
-        });
+        return nodes.askLeaders(LIST_HERE, request, InternalTopics.TRANSACTION_STATE)
+                .map(answers -> {
+                    List<JsonObject> found = new ArrayList<>(answers.found());
+                    found.removeIf(transaction -> !page.finds(transaction.getString("transactional_id"))
+                            || !request.rights()
+                                    .see(ResourceKind.TRANSACTIONAL_ID, transaction.getString("transactional_id")));
+                    found.sort(OLDEST_FIRST);
+                    return page.reply("transactions", found, transaction -> transaction, answers.unanswered());
+                });
     }
 
     private static Set<TransactionState> states(ApiRequest request) {

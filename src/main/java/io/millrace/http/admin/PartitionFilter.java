@@ -37,4 +37,9 @@ enum PartitionFilter {
                 partition.leader() != partition.targetReplicas().get(0);
         };
     }
+
+    /** Whether an empty result would read as good health. */
+    boolean isAboutHealth() {
+        return this == UNDER_REPLICATED || this == LEADERLESS;
+    }
 }

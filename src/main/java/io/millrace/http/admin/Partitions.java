@@ -30,6 +30,12 @@ final class Partitions {
         return shown;
     }
 
+    /** If the metadata is stale, the leader and the ISR are the last known ones, and the health of the partition is unknown. */
+    static JsonObject toJson(ClusterImage image, String topic, PartitionRegistration partition, boolean stale) {
+        JsonObject shown = toJson(image, topic, partition);
+        return stale ? shown.putNull("under_replicated").put("stale", true) : shown;
+    }
+
     /** What is in the object store. */
     private static JsonObject toJson(TierMark mark) {
         return new JsonObject()

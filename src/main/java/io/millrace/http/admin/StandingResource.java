@@ -56,11 +56,11 @@ public final class StandingResource {
         routes.get(
                         "/admin/health",
                         onCluster(DESCRIBE),
-                        request -> nodes.ask(HEALTH_HERE, request).map(found -> found.reply("brokers")))
+                        request -> nodes.askAll(HEALTH_HERE, request).map(found -> found.reply("brokers")))
                 .get(
                         "/admin/disks",
                         onCluster(DESCRIBE),
-                        request -> nodes.ask(DISKS_HERE, request).map(found -> found.reply("disks")));
+                        request -> nodes.askAll(DISKS_HERE, request).map(found -> found.reply("disks")));
     }
 
     private JsonObject healthHere() {

@@ -21,7 +21,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Size and rates of topics over all nodes: each says what the partitions have that it leads. Thread-safe because it has no mutable
+ * Size and rates of topics over all nodes: each says what the partitions have that it leads. They are null for a topic with a
+ * partition that is offline or whose leader did not respond. Thread-safe because it has no mutable
  * state.
  */
 public final class TopicFigures {
@@ -63,6 +64,12 @@ public final class TopicFigures {
         return nodes.ask(HERE, question).map(answers -> {
             Map<String, JsonObject> topics = new HashMap<>();
             answers.found().forEach(figures -> topics.merge(figures.getString("topic"), figures, TopicFigures::sum));
+            topics.forEach((name, sums) -> {
+                if (cluster.image().topic(name).filter(answers::cover).isEmpty()) {
+                    RATES.forEach(sums::putNull);
+                    SIZES.forEach(sums::putNull);
+                }
+            });
             return topics;
         });
     }

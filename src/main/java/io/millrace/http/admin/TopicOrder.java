@@ -6,6 +6,7 @@ import io.vertx.core.json.JsonObject;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /** The order in which somebody wants to see topics. Immutable. */
 record TopicOrder(Sorting sorting) {
@@ -36,7 +37,7 @@ record TopicOrder(Sorting sorting) {
 
     private static Comparator<TopicRegistration> by(Map<String, JsonObject> figures, String field) {
         JsonObject none = new JsonObject();
-        return Comparator.comparingDouble(
-                topic -> figures.getOrDefault(topic.name(), none).getDouble(field, 0.0));
+        return Comparator.comparingDouble(topic -> Objects.requireNonNullElse(
+                figures.getOrDefault(topic.name(), none).getDouble(field), -1.0));
     }
 }

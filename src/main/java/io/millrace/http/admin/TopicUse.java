@@ -1,6 +1,7 @@
 package io.millrace.http.admin;
 
 import io.millrace.cluster.ClusterView;
+import io.millrace.cluster.InternalTopics;
 import io.millrace.cluster.TopicRegistration;
 import io.millrace.common.ActiveProducer;
 import io.millrace.common.Outcome;
@@ -67,10 +68,17 @@ public final class TopicUse {
     Future<JsonObject> of(TopicRegistration topic, Rights rights) {
         ApiRequest question = new ApiRequest(
                 HttpMethod.GET, "/admin/topic-use", Map.of("topic", topic.name()), Map.of(), Map.of(), Buffer.buffer());
-        return nodes.ask(HERE, question).map(answers -> {
-            JsonObject use = sum(answers.found()).put("unanswered", answers.unanswered());
-            return use.put("groups", GroupViews.seen(use.getJsonArray("groups"), rights));
-        });
+        return nodes.askLeaders(HERE, question, topic.name(), InternalTopics.CONSUMER_OFFSETS)
+                .map(answers -> {
+                    JsonObject use = sum(answers.found()).put("unanswered", answers.unanswered());
+                    if (!answers.cover(topic)) {
+                        use.putNull("records")
+                                .putNull("bytes")
+                                .putNull("records_in_per_s")
+                                .putNull("producers");
+                    }
+                    return use.put("groups", GroupViews.seen(use.getJsonArray("groups"), rights));
+                });
     }
 
     /** A producer that writes to partitions of several nodes is one. */

@@ -6,6 +6,7 @@ import io.millrace.common.Clock;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.cluster.EveryNode;
+import io.millrace.service.figures.QuorumStatus;
 import io.millrace.service.metadata.ConfigService;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -18,15 +19,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * Everything that is wrong, from all nodes: each tells of its groups and disks. What a restart explains is young, and no alert yet.
  * Thread-safe because what it remembers is.
  */
 public final class AlertBoard {
+    static final String NO_QUORUM = "no_quorum";
+
     private static final String HERE = "alerts";
 
     private final ClusterView cluster;
+    private final Supplier<QuorumStatus> quorum;
     private final NodeFindings here;
     private final ConfigService configs;
     private final EveryNode nodes;
@@ -35,6 +40,7 @@ public final class AlertBoard {
     private final long afterMs;
     private final ClusterConditions conditions;
     private final LastingStates silence = new LastingStates();
+    private final LastingStates quorumLoss = new LastingStates();
 
     /**
      * A board.
@@ -43,12 +49,14 @@ public final class AlertBoard {
      */
     public AlertBoard(
             ClusterView cluster,
+            Supplier<QuorumStatus> quorum,
             NodeFindings here,
             ConfigService configs,
             EveryNode nodes,
             Clock clock,
             LongSupplier nowMs) {
         this.cluster = cluster;
+        this.quorum = quorum;
         this.here = here;
         this.configs = configs;
         this.nodes = nodes;
@@ -64,6 +72,7 @@ public final class AlertBoard {
         vertx.setPeriodic(intervalMs, look -> {
             conditions.look(cluster.image(), clock.nowNanos(), nowMs.getAsLong());
             here.look(afterMs);
+            noQuorum();
         });
     }
 
@@ -106,7 +115,8 @@ public final class AlertBoard {
                 .map(BrokerRegistration::nodeId)
                 .toList();
         return nodes.ask(HERE, question, asked).map(answers -> {
-            List<JsonObject> all = new ArrayList<>(conditions.found());
+            List<JsonObject> all = new ArrayList<>(noQuorum());
+            all.addAll(conditions.found());
             all.addAll(answers.found());
             all.addAll(silent(answers.unanswered()));
             MutedAlerts muted = MutedAlerts.of(configs.effective().alerts().muted());
@@ -129,6 +139,19 @@ public final class AlertBoard {
                             .filter(node -> !answers.unanswered().contains(node))
                             .toList());
         });
+    }
+
+    /** Raised at once: no rolling restart explains it. */
+    private List<JsonObject> noQuorum() {
+        QuorumStatus status = quorum.get();
+        long now = clock.nowNanos();
+        quorumLoss.observe(status.isLost() ? List.of(NO_QUORUM) : List.of(), now);
+        if (!status.isLost()) {
+            return List.of();
+        }
+        JsonObject alert = Alerts.of(NO_QUORUM, Alerts.CRITICAL, status.message())
+                .put("waits_for", new JsonArray(status.unreachable()));
+        return List.of(Alerts.lasting(alert, quorumLoss.ageMs(NO_QUORUM, now), 0, nowMs.getAsLong()));
     }
 
     private List<JsonObject> silent(List<Integer> unanswered) {

@@ -23,7 +23,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells whoever the settings name when alerts are raised and when they are over. The controller does it, for all nodes.
+ * Tells whoever the settings name when alerts are raised and when they are over. The controller does it, for all nodes;
+ * without a quorum, the survivor with the lowest node ID does.
  *
  * <p>What was told is remembered, and the difference to it is told next: nothing waits in a queue, and whoever could not be reached hears
  * later how things stand then. A new controller takes for told what stood before it. Confined to one event loop.
@@ -56,7 +57,7 @@ public final class AlertDelivery {
      * A delivery.
      *
      * @param nowMs wall clock
-     * @param isOurs whether this node is to do it now: it serves, and is the controller
+     * @param isOurs whether this node is to do it now: it serves, and is the controller or reports in its place
      * @param intervalMs how often alerts are looked at
      */
     public AlertDelivery(
@@ -97,7 +98,7 @@ public final class AlertDelivery {
     }
 
     private void look() {
-        if (!isOurs.getAsBoolean()) {
+        if (!isOurs.getAsBoolean() && !owesEndOfQuorumLoss()) {
             controllerSinceMs = -1;
             replace(List.of());
             settings = List.of();
@@ -129,6 +130,13 @@ public final class AlertDelivery {
                 receivers.forEach(told -> tell(told, lastWords.added(told.known, standing, silent, now)));
             }
         });
+    }
+
+    /** The survivor that reported a lost quorum also reports its return, because the next controller never saw that alert. */
+    private boolean owesEndOfQuorumLoss() {
+        return receivers.stream()
+                .flatMap(told -> told.known.values().stream())
+                .anyMatch(alert -> Alerts.kind(alert).equals(AlertBoard.NO_QUORUM));
     }
 
     private void replace(List<Told> next) {

@@ -1,7 +1,9 @@
 package io.millrace.http.cluster;
 
 import io.millrace.cluster.BrokerRegistration;
+import io.millrace.cluster.ClusterImage;
 import io.millrace.cluster.ClusterView;
+import io.millrace.cluster.TopicRegistration;
 import io.millrace.http.ApiHandler;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
@@ -11,6 +13,7 @@ import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Has every node answer a question about itself, and puts the answers together. Thread-safe because it has no state of its own.
@@ -39,6 +42,21 @@ public final class EveryNode {
             unanswered = List.copyOf(unanswered);
         }
 
+        /** Whether the leader of every partition of a topic has responded, so that a sum over the responses is the topic's total. */
+        public boolean cover(TopicRegistration topic) {
+            return topic.partitions().stream()
+                    .allMatch(partition -> partition.hasLeader() && !unanswered.contains(partition.leader()));
+        }
+
+        private Answers without(Stream<Integer> nodes) {
+            return new Answers(
+                    found,
+                    Stream.concat(unanswered.stream(), nodes)
+                            .distinct()
+                            .sorted()
+                            .toList());
+        }
+
         /** A reply with everything that was found under a name, and the nodes that are missing in it. */
         public ApiReply reply(String name) {
             return ApiReply.json(
@@ -65,6 +83,30 @@ public final class EveryNode {
                         .map(BrokerRegistration::nodeId)
                         .sorted()
                         .toList());
+    }
+
+    /** Queries every reachable node about itself. Registered nodes that are down count as unanswered. */
+    public Future<Answers> askAll(String name, ApiRequest request) {
+        ClusterImage image = cluster.image();
+        return ask(name, request)
+                .map(answers -> answers.without(image.brokers().values().stream()
+                        .filter(broker -> !broker.reachable())
+                        .map(BrokerRegistration::nodeId)));
+    }
+
+    /**
+     * Queries every reachable node for what is kept in some topics, such as the groups in {@code __consumer_offsets}. No node reports
+     * an offline partition, so the nodes that hold one count as unanswered.
+     */
+    public Future<Answers> askLeaders(String name, ApiRequest request, String... topics) {
+        ClusterImage image = cluster.image();
+        return ask(name, request)
+                .map(answers -> answers.without(Stream.of(topics)
+                        .flatMap(topic -> image.topic(topic).stream())
+                        .flatMap(topic -> topic.partitions().stream())
+                        .filter(partition -> !partition.hasLeader())
+                        .flatMap(partition ->
+                                (partition.isr().isEmpty() ? partition.replicas() : partition.isr()).stream())));
     }
 
     /** Asks some nodes. */

@@ -1,5 +1,7 @@
 package io.millrace.service.figures;
 
+import java.util.function.Supplier;
+
 /** Everything that people may want to see of this node beside its metrics. Immutable; its parts are thread-safe. */
 public record NodeInsight(
         NodeTotals totals,
@@ -7,4 +9,5 @@ public record NodeInsight(
         LocalReplicas replicas,
         LogTimes times,
         KeyRanking keys,
-        PartitionInstances instances) {}
+        PartitionInstances instances,
+        Supplier<QuorumStatus> quorum) {}

@@ -1,6 +1,5 @@
 package io.millrace.service.figures;
 
-import io.millrace.cluster.BrokerRegistration;
 import io.millrace.cluster.ClusterImage;
 import io.millrace.cluster.ClusterView;
 import io.millrace.cluster.PartitionRegistration;
@@ -12,6 +11,7 @@ import io.millrace.partition.PartitionDirectory;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
 /**
@@ -23,6 +23,7 @@ import java.util.function.ToLongFunction;
  */
 public final class PartitionFigures implements FigureSource {
     private final ClusterView cluster;
+    private final Supplier<QuorumStatus> quorum;
     private final PartitionDirectory partitions;
     private final Function<TopicRegistration, Integer> minInsyncReplicas;
     private final int nodeId;
@@ -35,11 +36,13 @@ public final class PartitionFigures implements FigureSource {
      */
     public PartitionFigures(
             ClusterView cluster,
+            Supplier<QuorumStatus> quorum,
             PartitionDirectory partitions,
             Function<TopicRegistration, Integer> minInsyncReplicas,
             int nodeId,
             int maxSeries) {
         this.cluster = cluster;
+        this.quorum = quorum;
         this.partitions = partitions;
         this.minInsyncReplicas = minInsyncReplicas;
         this.nodeId = nodeId;
@@ -47,36 +50,23 @@ public final class PartitionFigures implements FigureSource {
     }
 
     /** A partition that is led here. */
-    private record Led(String topic, PartitionRegistration partition, int minIsr, HostedPartition hosted) {
-        int inSync() {
-            return partition.isr().size();
-        }
-
-        boolean isUnderReplicated() {
-            return inSync() < partition.replicas().size() - partition.adding().size();
-        }
-
-        boolean isAtMinIsr() {
-            return inSync() == minIsr && partition.replicas().size() > minIsr;
-        }
-
+    private record Led(String topic, PartitionRegistration partition, IsrState isr, HostedPartition hosted) {
         int trouble() {
-            return (inSync() < minIsr ? 2 : 0) + (isUnderReplicated() ? 1 : 0);
+            return (isr.underMinIsr() ? 2 : 0) + (isr.underReplicated() ? 1 : 0);
         }
     }
 
     @Override
     public void addTo(Exposition out) {
         ClusterImage image = cluster.image();
-        boolean controller = image.controllerId() == nodeId;
+        QuorumStatus status = quorum.get();
+        boolean reports = status.isReporter(image, nodeId);
         out.gauge("kafka_brokers", "Brokers that may lead; said by the controller");
-        if (controller) {
-            out.sample(image.brokers().values().stream()
-                    .filter(BrokerRegistration::active)
-                    .count());
+        if (reports) {
+            out.sample(status.activeBrokers(image));
         }
         out.gauge("kafka_topic_partitions", "Partitions of a topic; said by the controller");
-        if (controller) {
+        if (reports) {
             image.topicsByName().values().stream()
                     .limit(maxSeries)
                     .forEach(topic -> out.sample(topic.partitions().size(), "topic", topic.name()));
@@ -84,7 +74,7 @@ public final class PartitionFigures implements FigureSource {
         List<Led> led = partitions.all().stream()
                 .flatMap(hosted -> image
                         .topic(hosted.topicId())
-                        .map(topic -> led(topic, hosted))
+                        .map(topic -> led(topic, hosted, status))
                         .filter(one -> one.partition().leader() == nodeId)
                         .stream())
                 .sorted(Comparator.comparingInt(Led::trouble)
@@ -97,10 +87,11 @@ public final class PartitionFigures implements FigureSource {
         ofKafka(out, led);
     }
 
-    private Led led(TopicRegistration topic, HostedPartition hosted) {
+    private Led led(TopicRegistration topic, HostedPartition hosted, QuorumStatus status) {
         PartitionRegistration partition =
                 topic.partitions().get(hosted.topicPartition().partition());
-        return new Led(topic.name(), partition, partition.requiredInSync(minInsyncReplicas.apply(topic)), hosted);
+        int minIsr = partition.requiredInSync(minInsyncReplicas.apply(topic));
+        return new Led(topic.name(), partition, IsrState.of(partition, minIsr, status), hosted);
     }
 
     private static void ofExporter(Exposition out, List<Led> led) {
@@ -123,7 +114,12 @@ public final class PartitionFigures implements FigureSource {
                 "Replicas",
                 led,
                 one -> one.partition().replicas().size());
-        family(out, prefix + "in_sync_replica", "Replicas in sync", led, Led::inSync);
+        family(
+                out,
+                prefix + "in_sync_replica",
+                "Replicas in sync",
+                led,
+                one -> one.isr().inSync());
         family(
                 out,
                 prefix + "leader",
@@ -144,7 +140,7 @@ public final class PartitionFigures implements FigureSource {
                 prefix + "under_replicated_partition",
                 "1 if replicas are not in sync",
                 led,
-                one -> one.isUnderReplicated() ? 1 : 0);
+                one -> one.isr().underReplicated() ? 1 : 0);
     }
 
     private static void ofKafka(Exposition out, List<Led> led) {
@@ -154,19 +150,19 @@ public final class PartitionFigures implements FigureSource {
                 prefix + "underreplicated",
                 "1 if replicas are not in sync",
                 led,
-                one -> one.isUnderReplicated() ? 1 : 0);
+                one -> one.isr().underReplicated() ? 1 : 0);
         family(
                 out,
                 prefix + "underminisr",
                 "1 if too few are in sync for acks=all",
                 led,
-                one -> one.inSync() < one.minIsr() ? 1 : 0);
+                one -> one.isr().underMinIsr() ? 1 : 0);
         family(
                 out,
                 prefix + "atminisr",
                 "1 if just enough are in sync for acks=all",
                 led,
-                one -> one.isAtMinIsr() ? 1 : 0);
+                one -> one.isr().atMinIsr() ? 1 : 0);
     }
 
     private static void family(Exposition out, String name, String help, List<Led> led, ToLongFunction<Led> figure) {

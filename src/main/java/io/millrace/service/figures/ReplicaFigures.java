@@ -14,6 +14,7 @@ import io.vertx.core.Future;
 import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Replicas, in-sync sets and the controller's view. Thread-safe because it consists of adders and reads what others publish; told
@@ -21,6 +22,7 @@ import java.util.function.Function;
  */
 public final class ReplicaFigures implements FigureSource, ImageListener {
     private final ClusterView cluster;
+    private final Supplier<QuorumStatus> quorum;
     private final PartitionDirectory partitions;
     private final Function<TopicRegistration, Integer> minInsyncReplicas;
     private final int nodeId;
@@ -31,10 +33,12 @@ public final class ReplicaFigures implements FigureSource, ImageListener {
 
     public ReplicaFigures(
             ClusterView cluster,
+            Supplier<QuorumStatus> quorum,
             PartitionDirectory partitions,
             Function<TopicRegistration, Integer> minInsyncReplicas,
             int nodeId) {
         this.cluster = cluster;
+        this.quorum = quorum;
         this.partitions = partitions;
         this.minInsyncReplicas = minInsyncReplicas;
         this.nodeId = nodeId;
@@ -73,7 +77,8 @@ public final class ReplicaFigures implements FigureSource, ImageListener {
     @Override
     public void addTo(Exposition out) {
         ClusterImage image = cluster.image();
-        ReplicaCounts counts = ReplicaCounts.of(image, nodeId, minInsyncReplicas);
+        QuorumStatus status = quorum.get();
+        ReplicaCounts counts = ReplicaCounts.of(image, status, nodeId, minInsyncReplicas);
         replicaFamilies(out, counts);
         out.counter("kafka_server_replicamanager_isrshrinks_total", "In-sync sets led here that became smaller")
                 .sample(shrinks.sum());
@@ -85,10 +90,15 @@ public final class ReplicaFigures implements FigureSource, ImageListener {
                         "kafka_controller_controllerstats_uncleanleaderelections_total",
                         "Leaders that were not in sync; counted by the controller")
                 .sample(uncleanElections.sum());
-        boolean controller = image.controllerId() == nodeId;
         out.gauge("kafka_controller_kafkacontroller_activecontrollercount", "1 on the node that is the controller")
-                .sample(controller ? 1 : 0);
-        controllerFamilies(out, image, counts, controller);
+                .sample(status.isController(image, nodeId) ? 1 : 0);
+        out.gauge(
+                        "millrace_quorum",
+                        "1 while this node is connected to a majority of the nodes; at 0 it rejects writes")
+                .sample(status.isLost() ? 0 : 1);
+        out.gauge("millrace_unreachable_nodes", "Registered nodes that this node is not connected to")
+                .sample(status.unreachable().size());
+        controllerFamilies(out, image, counts, status);
         lag(out);
     }
 
@@ -106,24 +116,22 @@ public final class ReplicaFigures implements FigureSource, ImageListener {
                 .sample(counts.reassigning());
     }
 
-    /** What only the controller says, so that a sum over the nodes is right. */
-    private static void controllerFamilies(
-            Exposition out, ClusterImage image, ReplicaCounts counts, boolean controller) {
+    /** Reported by one node only, so that a sum over the nodes is right. */
+    private void controllerFamilies(Exposition out, ClusterImage image, ReplicaCounts counts, QuorumStatus status) {
+        boolean reports = status.isReporter(image, nodeId);
         String prefix = "kafka_controller_kafkacontroller_";
         out.gauge(prefix + "offlinepartitionscount", "Partitions without a leader; said by the controller")
-                .sample(controller ? counts.leaderless() : 0);
+                .sample(reports ? counts.leaderless() : 0);
         out.gauge(prefix + "preferredreplicaimbalancecount", "Partitions not led by their first replica")
-                .sample(controller ? counts.notPreferred() : 0);
+                .sample(reports ? counts.notPreferred() : 0);
         out.gauge(prefix + "globaltopiccount", "Topics of the cluster")
-                .sample(controller ? image.topicsByName().size() : 0);
+                .sample(reports ? image.topicsByName().size() : 0);
         out.gauge(prefix + "globalpartitioncount", "Partitions of the cluster")
-                .sample(controller ? counts.partitions() : 0);
-        long active = image.brokers().values().stream()
-                .filter(broker -> broker.active())
-                .count();
-        out.gauge(prefix + "activebrokercount", "Brokers that may lead").sample(controller ? active : 0);
+                .sample(reports ? counts.partitions() : 0);
+        long active = status.activeBrokers(image);
+        out.gauge(prefix + "activebrokercount", "Brokers that may lead").sample(reports ? active : 0);
         out.gauge(prefix + "fencedbrokercount", "Brokers that may not lead")
-                .sample(controller ? image.brokers().size() - active : 0);
+                .sample(reports ? image.brokers().size() - active : 0);
         out.gauge("millrace_metadata_version", "Version of the metadata this node acts on")
                 .sample(image.version());
     }
