@@ -126,7 +126,14 @@ final class HttpRoutes {
         ConsumerCalls calls = consumers(vertx, routes, reads, offsets, forwarded, nodes, shares);
         Optional<String> readOnly =
                 config.http().readOnly() ? Optional.of(ReadOnlyServices.SENTENCE) : Optional.empty();
-        new ShareGroupResource(services.shares(), services.shareOffsets(), services.cluster(), nodes, readOnly)
+        new ShareGroupResource(
+                        services.shares(),
+                        services.shareOffsets(),
+                        services.cluster(),
+                        services.coordinators(),
+                        forwarded,
+                        nodes,
+                        readOnly)
                 .addTo(routes);
         new LetterRoutes(new LetterRoutes.Ports(
                         vertx,

@@ -4,6 +4,7 @@ import io.millrace.cluster.ClusterView;
 import io.millrace.common.Outcome;
 import io.millrace.coordinator.group.command.ConsumerGroupDescribe;
 import io.millrace.coordinator.group.command.DescribeGroup;
+import io.millrace.coordinator.group.command.ShareGroupDescribe;
 import io.millrace.coordinator.group.command.StreamsGroupDescribe;
 import io.millrace.http.Problem;
 import io.millrace.http.ProblemCode;
@@ -12,6 +13,7 @@ import io.millrace.http.RequestRefused;
 import io.millrace.http.Rights;
 import io.millrace.service.group.GroupService;
 import io.vertx.core.Future;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 
 /** Groups of every protocol as they are now. Thread-safe because it has no state of its own. */
@@ -35,8 +37,33 @@ public final class GroupDescriptions {
         return groups.submit(groupId, new StreamsGroupDescribe(groupId))
                 .compose(outcome -> outcome instanceof Outcome.Done<StreamsGroupDescribe.Reply> done
                         ? Future.succeededFuture(GroupViews.toJson(done.value()))
+                        : ofShareOrClassic(groupId));
+    }
+
+    private Future<JsonObject> ofShareOrClassic(String groupId) {
+        return groups.submit(groupId, new ShareGroupDescribe(groupId))
+                .compose(outcome -> outcome instanceof Outcome.Done<ShareGroupDescribe.Reply> done
+                        ? Future.succeededFuture(toJson(done.value()))
                         : groups.submit(groupId, new DescribeGroup(groupId))
                                 .map(classic -> GroupViews.toJson(Problems.valueOf(classic))));
+    }
+
+    /** Its partitions are at {@code /admin/groups/{group}/shares}. */
+    private static JsonObject toJson(ShareGroupDescribe.Reply group) {
+        JsonArray members = new JsonArray();
+        group.members()
+                .forEach(member -> members.add(new JsonObject()
+                        .put("member_id", member.memberId())
+                        .put("client_id", member.client().clientId())
+                        .put("client_host", member.client().clientHost())
+                        .put("member_epoch", member.memberEpoch())));
+        return new JsonObject()
+                .put("group_id", group.groupId())
+                .put("type", "share")
+                .put("state", group.state())
+                .put("epoch", group.groupEpoch())
+                .put("assignor", group.assignorName())
+                .put("members", members);
     }
 
     /** The group if nobody is in it. What members would undo or prevent is refused by this, in a plan as when it is done. */

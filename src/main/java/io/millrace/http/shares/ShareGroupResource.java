@@ -19,7 +19,9 @@ import io.millrace.http.RequestRefused;
 import io.millrace.http.Right;
 import io.millrace.http.RouteTable;
 import io.millrace.http.cluster.EveryNode;
+import io.millrace.http.cluster.ForwardedRequests;
 import io.millrace.security.access.Operation;
+import io.millrace.service.metadata.CoordinatorLookup;
 import io.millrace.share.ShareOffsets;
 import io.millrace.share.SharePlace;
 import io.millrace.share.ShareReport;
@@ -41,9 +43,14 @@ public final class ShareGroupResource {
     private static final String HERE = "share-partitions";
     private static final String RELEASE_HERE = "share-release";
 
+    /** Longer than the coordinator waits for the partition leaders. */
+    private static final int TIMEOUT_MS = 15_000;
+
     private final ShareVisits shares;
     private final ShareOffsets offsets;
     private final ClusterView cluster;
+    private final CoordinatorLookup coordinators;
+    private final ForwardedRequests forwarded;
     private final EveryNode nodes;
     private final Optional<String> readOnly;
 
@@ -53,20 +60,36 @@ public final class ShareGroupResource {
      * @param readOnly why nothing may be changed over HTTP; empty when it may
      */
     public ShareGroupResource(
-            ShareVisits shares, ShareOffsets offsets, ClusterView cluster, EveryNode nodes, Optional<String> readOnly) {
+            ShareVisits shares,
+            ShareOffsets offsets,
+            ClusterView cluster,
+            CoordinatorLookup coordinators,
+            ForwardedRequests forwarded,
+            EveryNode nodes,
+            Optional<String> readOnly) {
         this.readOnly = readOnly;
         this.shares = shares;
         this.offsets = offsets;
         this.cluster = cluster;
+        this.coordinators = coordinators;
+        this.forwarded = forwarded;
         this.nodes = nodes;
     }
 
     public void addTo(RouteTable.Builder routes) {
         nodes.register(HERE, this::here);
         nodes.register(RELEASE_HERE, this::releaseHere);
-        routes.get("/admin/groups/{group}/shares", onGroup(DESCRIBE), this::describe)
+        routes.get(
+                        "/admin/groups/{group}/shares",
+                        onGroup(DESCRIBE),
+                        forwarded.byOwner("group-shares", this::coordinator, TIMEOUT_MS, this::describe))
                 .post("/admin/groups/{group}/shares/release", onGroup(READ), this::release)
                 .takes(object().needs("topic", text()).needs("partition", number()));
+    }
+
+    private Future<Integer> coordinator(ApiRequest request) {
+        return Future.succeededFuture(Problems.valueOf(coordinators.ofKnownGroup(request.pathParameter("group")))
+                .nodeId());
     }
 
     /** What consumers have of a partition goes to others at once, as when their locks are over. */
