@@ -47,6 +47,9 @@ final class Compaction {
     /** Partitions whose last compaction failed, so that it is said once and not every round. */
     private final Set<HostedPartition> failing = new HashSet<>();
 
+    /** Whether the last round compacted anything. */
+    private boolean progressed;
+
     /** Set once, by {@link #stop}; the cleaner threads look at it with every batch. */
     private volatile boolean stopping;
 
@@ -65,6 +68,7 @@ final class Compaction {
 
     /** Compacts what is worth it; called on {@link #context}, and again only after the returned future completed. */
     Future<Void> round() {
+        progressed = false;
         List<HostedPartition> all = directory.all();
         failing.retainAll(new HashSet<>(all));
         topicIds.keySet()
@@ -80,6 +84,11 @@ final class Compaction {
         List<Future<Void>> rounds = new ArrayList<>();
         byDirectory.forEach((logDir, partitions) -> rounds.add(round(logDir, partitions)));
         return Future.join(rounds).mapEmpty();
+    }
+
+    /** Whether the next round should start without a pause: a round ends early for a log whose keys fill the map. */
+    boolean mayHaveWork() {
+        return progressed;
     }
 
     /** Makes a round that is under way end early, at the next batch. */
@@ -154,9 +163,10 @@ final class Compaction {
 
     private Future<Void> advance(HostedPartition hosted, long firstDirtyOffset, CleanerCheckpoint checkpoint) {
         log.info("{} compacted up to offset {}", hosted.topicPartition(), firstDirtyOffset);
-        return cleaners.run(() -> {
-            checkpoint.advance(hosted.topicPartition(), firstDirtyOffset);
-            return null;
-        });
+        return cleaners.<Void>run(() -> {
+                    checkpoint.advance(hosted.topicPartition(), firstDirtyOffset);
+                    return null;
+                })
+                .onSuccess(advanced -> progressed = true);
     }
 }

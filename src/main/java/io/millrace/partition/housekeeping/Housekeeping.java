@@ -69,8 +69,27 @@ public final class Housekeeping {
         this.scrubbing = new Scrubbing(this.config, clock, logs, files);
         int cleanerThreads = this.config.cleanerThreads();
         this.cleaners = new BlockingPool(vertx, "millrace-cleaner", cleanerThreads);
-        this.compaction =
-                new Compaction(control, clock, directory, cleaners, this.config.cleanerBufferBytes() / cleanerThreads);
+        this.compaction = new Compaction(
+                control,
+                clock,
+                directory,
+                cleaners,
+                keyMapBytes(
+                                this.config.cleanerBufferBytes(),
+                                Runtime.getRuntime().maxMemory())
+                        / cleanerThreads);
+    }
+
+    /** A smaller key map costs more rounds; one that does not fit the heap would stop the broker. */
+    static long keyMapBytes(long configuredBytes, long maxHeapBytes) {
+        long limitBytes = maxHeapBytes / 8;
+        if (configuredBytes > limitBytes) {
+            log.info(
+                    "Compaction uses {} bytes for keys, an eighth of the heap, instead of log.cleaner.dedupe.buffer.size={}",
+                    limitBytes,
+                    configuredBytes);
+        }
+        return Math.min(configuredBytes, limitBytes);
     }
 
     public void start() {
@@ -79,7 +98,7 @@ public final class Housekeeping {
             repeat("removal of files", () -> REMOVAL_MS, this::removeFiles);
             repeat("early checkpoint", () -> BACKLOG_CHECK_MS, this::checkpointLargeBacklog);
             repeat("scrub", () -> Scrubbing.STEP_INTERVAL_MS, scrubbing::step);
-            repeat("compaction", compactionPauseMs, compaction::round);
+            repeat("compaction", () -> compaction.mayHaveWork() ? 0 : compactionPauseMs.getAsLong(), compaction::round);
         });
     }
 

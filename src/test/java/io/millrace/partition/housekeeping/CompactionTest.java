@@ -81,6 +81,32 @@ class CompactionTest {
         assertThat(sizeBytes).as("the last a, the last sealed b, the active b").isEqualTo(3L * BATCH_BYTES);
     }
 
+    @Test
+    void asksForAnotherRoundUntilALogWithTooManyKeysIsCompacted() throws IOException {
+        compaction = new Compaction(
+                context,
+                SystemClock.INSTANCE,
+                node.directory,
+                new BlockingPool(node.vertx, "small-cleaner", 1),
+                4 * 24);
+        append(node.createTopic("orders", 1, ONE_BATCH_A_SEGMENT), "abcdefghij");
+        int rounds = 0;
+
+        do {
+            round();
+            rounds++;
+        } while (compaction.mayHaveWork());
+
+        assertThat(rounds).as("three keys in each, and one that finds nothing").isEqualTo(4);
+        assertThat(Files.readString(checkpoint)).contains("orders 0 9");
+    }
+
+    @Test
+    void theKeyMapTakesAtMostAnEighthOfTheHeap() {
+        assertThat(Housekeeping.keyMapBytes(128 << 20, 256 << 20)).isEqualTo(32 << 20);
+        assertThat(Housekeeping.keyMapBytes(16 << 20, 256 << 20)).isEqualTo(16 << 20);
+    }
+
     /** Appends a batch for each letter, which is its key. */
     private void append(TopicId topic, String keys) {
         for (int i = 0; i < keys.length(); i++) {
