@@ -57,7 +57,7 @@ final class Mirrors {
                         node.nodeId(),
                         metadata.controller(),
                         commands,
-                        new MirrorDecisions(node.config()),
+                        new MirrorDecisions(node.config(), node.heap()),
                         node.random(),
                         directory,
                         groups,

@@ -24,7 +24,7 @@ final class NodeMetadata {
     NodeMetadata(NodeBasis node) {
         this.node = node;
         this.controller = controller(node);
-        this.decisions = new Controller(node.config(), node.random());
+        this.decisions = new Controller(node.config(), node.random(), node.heap());
     }
 
     private static ControllerVerticle controller(NodeBasis node) {

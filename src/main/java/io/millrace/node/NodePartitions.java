@@ -2,12 +2,14 @@ package io.millrace.node;
 
 import io.millrace.cluster.EffectiveConfigs;
 import io.millrace.common.Refusal;
+import io.millrace.common.memory.HeapUse;
 import io.millrace.config.BrokerConfig;
 import io.millrace.net.SocketWorkers;
 import io.millrace.partition.PartitionHosting;
 import io.millrace.partition.PartitionVerticles;
 import io.millrace.partition.housekeeping.Housekeeping;
 import io.millrace.partition.housekeeping.InstanceScaling;
+import io.millrace.partition.housekeeping.PartitionAccounting;
 import io.millrace.partition.housekeeping.ReplicaMoves;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -56,6 +58,7 @@ final class NodePartitions {
                 open.directory(),
                 owners,
                 (image, topic) -> EffectiveConfigs.ofTopic(EffectiveConfigs.ofBroker(config, image), topic));
+        metadata.tell(new PartitionAccounting(node.heap().account(HeapUse.PARTITIONS), node.nodeId()));
         metadata.tell(hosting);
         metadata.tell(new InstanceScaling(
                 owners, image -> EffectiveConfigs.ofBroker(config, image).partitionInstances()));

@@ -13,9 +13,9 @@ import java.util.List;
  * @param removed topics that are gone
  * @param changed topics that are new, or whose registration or effective config may differ
  */
-record ImageDiff(List<TopicId> removed, List<TopicRegistration> changed) {
+public record ImageDiff(List<TopicId> removed, List<TopicRegistration> changed) {
     /** Compares two images; they share what did not change, which makes equal registrations cheap to recognise. */
-    static ImageDiff between(ClusterImage previous, ClusterImage current) {
+    public static ImageDiff between(ClusterImage previous, ClusterImage current) {
         boolean allConfigsChanged = !previous.dynamicConfigs()
                 .brokers()
                 .equals(current.dynamicConfigs().brokers());

@@ -10,9 +10,13 @@ import io.millrace.cluster.MetadataChange.ProducerIdsClaimed;
 import io.millrace.cluster.MetadataChange.TopicCreated;
 import io.millrace.cluster.MetadataChange.TopicDeleted;
 import io.millrace.cluster.TopicRegistration;
+import io.millrace.cluster.controller.placement.PartitionAdmission;
 import io.millrace.common.Outcome;
 import io.millrace.common.Refusal.Reason;
 import io.millrace.common.TopicId;
+import io.millrace.common.memory.HeapAccount;
+import io.millrace.common.memory.HeapBudget;
+import io.millrace.common.memory.HeapUse;
 import io.millrace.config.BrokerConfig;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -35,6 +39,7 @@ public final class Controller {
     public static final int PRODUCER_ID_BLOCK = 1_000;
 
     private final BrokerConfig startup;
+    private final HeapAccount partitionHeap;
     private final TopicDecisions topics;
     private final ConfigDecisions configs;
 
@@ -44,10 +49,16 @@ public final class Controller {
      * @param startup what this node was started with
      * @param random source of topic ids
      */
-    public Controller(BrokerConfig startup, RandomGenerator random) {
+    public Controller(BrokerConfig startup, RandomGenerator random, HeapBudget heap) {
+        this.partitionHeap = heap.account(HeapUse.PARTITIONS);
         this.startup = startup;
         this.topics = new TopicDecisions(startup, random);
         this.configs = new ConfigDecisions(startup);
+    }
+
+    /** A controller with the default heap limits. */
+    public Controller(BrokerConfig startup, RandomGenerator random) {
+        this(startup, random, HeapBudget.ofThisJvm());
     }
 
     /** Creates topics; the reply has one outcome for each, in the same order. */
@@ -59,7 +70,7 @@ public final class Controller {
         if (partitions > MAX_PARTITIONS_PER_COMMAND) {
             return refuseAll(commands, partitions);
         }
-        Decision<List<Outcome<TopicCreated>>> decision = inTurn(state, commands, topics::create);
+        Decision<List<Outcome<TopicCreated>>> decision = inTurn(state, commands, admitted(state, topics::create));
         List<Outcome<TopicRegistration>> reply = decision.reply().stream()
                 .map(outcome -> outcome.map(TopicCreated::topic))
                 .toList();
@@ -98,7 +109,8 @@ public final class Controller {
         if (partitions > MAX_PARTITIONS_PER_COMMAND) {
             return refuseAll(commands, partitions);
         }
-        Decision<List<Outcome<PartitionsAdded>>> decision = inTurn(state, commands, topics::addPartitions);
+        Decision<List<Outcome<PartitionsAdded>>> decision =
+                inTurn(state, commands, admitted(state, topics::addPartitions));
         return validateOnly ? new Decision<>(List.of(), decision.reply()) : decision;
     }
 
@@ -111,7 +123,15 @@ public final class Controller {
 
     /** Moves partitions to other replicas; the reply has one outcome for each, in the same order. */
     public Decision<List<Outcome<PartitionChanged>>> reassign(ClusterState state, List<AlterReassignment> commands) {
-        return inTurn(state, commands, ReassignmentDecisions::alter);
+        return inTurn(state, commands, admitted(state, ReassignmentDecisions::alter));
+    }
+
+    /** Restores a deleted topic from tiered storage. */
+    public Decision<Outcome<TopicRegistration>> restoreTopic(ClusterState state, RestoreTopic command) {
+        Decision<Outcome<TopicRegistration>> decision = ShelfDecisions.restore(state, command);
+        Outcome<TopicRegistration> outcome =
+                admission(state).admit(state.image(), decision.reply(), topic -> decision.changes());
+        return outcome instanceof Outcome.Done<TopicRegistration> ? decision : new Decision<>(List.of(), outcome);
     }
 
     /** Elects leaders; the reply has one outcome for each, in the same order. */
@@ -162,6 +182,17 @@ public final class Controller {
                 .map(topic ->
                         Math.max(0L, (long) command.count() - topic.partitions().size()))
                 .orElse(0L);
+    }
+
+    private PartitionAdmission admission(ClusterState state) {
+        return new PartitionAdmission(partitionHeap, startup.nodeId(), state.image());
+    }
+
+    /** Also rejects the commands of one request whose new replicas do not fit the brokers' heaps. */
+    private <C, T extends MetadataChange> BiFunction<ClusterImage, C, Outcome<T>> admitted(
+            ClusterState state, BiFunction<ClusterImage, C, Outcome<T>> decide) {
+        PartitionAdmission admission = admission(state);
+        return (image, command) -> admission.admit(image, decide.apply(image, command), change -> List.of(change));
     }
 
     /** Decides each command on the image that the ones before it leave behind. */

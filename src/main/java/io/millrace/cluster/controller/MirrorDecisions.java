@@ -15,9 +15,13 @@ import io.millrace.cluster.MirrorTopic;
 import io.millrace.cluster.NameFilter;
 import io.millrace.cluster.TopicNames;
 import io.millrace.cluster.TopicRegistration;
+import io.millrace.cluster.controller.placement.PartitionAdmission;
 import io.millrace.cluster.controller.placement.ReplicaPlacement;
 import io.millrace.common.Outcome;
 import io.millrace.common.Refusal.Reason;
+import io.millrace.common.memory.HeapAccount;
+import io.millrace.common.memory.HeapBudget;
+import io.millrace.common.memory.HeapUse;
 import io.millrace.config.BrokerConfig;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -42,8 +46,17 @@ public final class MirrorDecisions {
     private static final int PRODUCER_ID_SPACES = 1 << 22;
 
     private final MirrorSettings settings;
+    private final HeapAccount partitionHeap;
+    private final int nodeId;
 
+    /** Uses the default heap limits. */
     public MirrorDecisions(BrokerConfig startup) {
+        this(startup, HeapBudget.ofThisJvm());
+    }
+
+    public MirrorDecisions(BrokerConfig startup, HeapBudget heap) {
+        this.partitionHeap = heap.account(HeapUse.PARTITIONS);
+        this.nodeId = startup.nodeId();
         this.settings = new MirrorSettings(startup);
     }
 
@@ -132,8 +145,10 @@ public final class MirrorDecisions {
         ClusterState current = state;
         List<MetadataChange> changes = new ArrayList<>();
         List<Outcome<String>> reply = new ArrayList<>();
+        PartitionAdmission admission = new PartitionAdmission(partitionHeap, nodeId, state.image());
         for (SourceTopic topic : topics) {
-            Outcome<List<MetadataChange>> decided = mirror(current.image(), link, topic, existing);
+            Outcome<List<MetadataChange>> decided =
+                    admission.admit(current.image(), mirror(current.image(), link, topic, existing), made -> made);
             reply.add(decided.map(made -> topic.name()));
             if (decided instanceof Outcome.Done<List<MetadataChange>> done
                     && !done.value().isEmpty()) {

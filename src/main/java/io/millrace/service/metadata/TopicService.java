@@ -8,7 +8,6 @@ import io.millrace.cluster.controller.Controller;
 import io.millrace.cluster.controller.CreateTopic;
 import io.millrace.cluster.controller.Decision;
 import io.millrace.cluster.controller.RestoreTopic;
-import io.millrace.cluster.controller.ShelfDecisions;
 import io.millrace.cluster.controller.TopicSelector;
 import io.millrace.cluster.runtime.MetadataCommands;
 import io.millrace.common.Outcome;
@@ -50,7 +49,7 @@ public final class TopicService {
 
     /** Brings a deleted topic back from the object store. */
     public Future<Outcome<TopicRegistration>> restore(RestoreTopic topic) {
-        return metadata.submit(state -> ShelfDecisions.restore(state, topic))
+        return metadata.submit(state -> controller.restoreTopic(state, topic))
                 .map(outcome -> outcome.flatMap(done -> done));
     }
 

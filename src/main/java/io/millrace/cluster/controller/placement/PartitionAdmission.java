@@ -1,0 +1,150 @@
+package io.millrace.cluster.controller.placement;
+
+import static io.millrace.cluster.controller.placement.PartitionFootprint.PARTITION_BYTES;
+import static io.millrace.cluster.controller.placement.PartitionFootprint.REPLICA_BYTES;
+import static io.millrace.cluster.controller.placement.PartitionFootprint.TOPIC_BYTES;
+
+import io.millrace.cluster.ClusterImage;
+import io.millrace.cluster.InternalTopics;
+import io.millrace.cluster.MetadataChange;
+import io.millrace.cluster.MetadataChange.PartitionChanged;
+import io.millrace.cluster.MetadataChange.PartitionsAdded;
+import io.millrace.cluster.MetadataChange.TopicCreated;
+import io.millrace.cluster.PartitionRegistration;
+import io.millrace.cluster.TopicRegistration;
+import io.millrace.common.Outcome;
+import io.millrace.common.Refusal;
+import io.millrace.common.memory.HeapAccount;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * Rejects new topics, partitions and replicas that would take any broker beyond {@code heap.partitions.max.bytes}. The limit of the
+ * broker that decides is applied to all brokers. Internal topics are always admitted.
+ *
+ * <p>One instance serves one request, and counts what it has admitted for the earlier items.
+ */
+public final class PartitionAdmission {
+    private final HeapAccount account;
+    private final int nodeId;
+    private final ClusterImage start;
+    private final Load load = new Load();
+    private boolean counted;
+    private long ownBytesAtStart;
+
+    /** Bytes on every broker, and replicas by broker. */
+    private static final class Load {
+        private final Map<Integer, Integer> replicas = new HashMap<>();
+        private long sharedBytes;
+
+        void addTopic(TopicRegistration topic) {
+            sharedBytes += TOPIC_BYTES;
+            addPartitions(topic.partitions());
+        }
+
+        void addPartitions(List<PartitionRegistration> partitions) {
+            sharedBytes += PARTITION_BYTES * partitions.size();
+            partitions.forEach(partition -> partition.replicas().forEach(node -> addReplicas(node, 1)));
+        }
+
+        void addReplicas(int node, int count) {
+            replicas.merge(node, count, Integer::sum);
+        }
+
+        int replicasOn(int node) {
+            return replicas.getOrDefault(node, 0);
+        }
+
+        long bytesOn(int node) {
+            return sharedBytes + REPLICA_BYTES * replicasOn(node);
+        }
+    }
+
+    /**
+     * Starts a request.
+     *
+     * @param account of the broker that decides, which has the ID {@code nodeId}
+     * @param start the image before the request
+     */
+    public PartitionAdmission(HeapAccount account, int nodeId, ClusterImage start) {
+        this.nodeId = nodeId;
+        this.account = account;
+        this.start = start;
+    }
+
+    /** Passes on a decision that is rejected already or whose changes to {@code image} fit, and rejects any other. */
+    public <T> Outcome<T> admit(ClusterImage image, Outcome<T> decided, Function<T, List<MetadataChange>> changes) {
+        return decided.flatMap(value -> rejection(image, changes.apply(value))
+                .<Outcome<T>>map(message -> Outcome.refused(Refusal.Reason.POLICY_VIOLATION, message))
+                .orElse(decided));
+    }
+
+    private Optional<String> rejection(ClusterImage image, List<MetadataChange> changes) {
+        Load added = new Load();
+        Optional<String> topic = Optional.empty();
+        for (MetadataChange change : changes) {
+            Optional<String> name = count(image, change, added);
+            topic = topic.or(() -> name);
+        }
+        if (topic.isEmpty() || added.replicas.isEmpty()) {
+            return Optional.empty();
+        }
+        if (!counted) {
+            start.topicsById().values().forEach(load::addTopic);
+            ownBytesAtStart = load.bytesOn(nodeId);
+            counted = true;
+        }
+        boolean internal = InternalTopics.contains(topic.get()) || InternalTopics.isReplayed(topic.get());
+        for (int node : image.brokers().keySet()) {
+            if (!internal && added.bytesOn(node) > 0 && !fits(node, added)) {
+                return Optional.of(account.reject(
+                        "add %d replicas of topic '%s' to broker %d, which has %d (each takes about %d KB of heap)"
+                                .formatted(
+                                        added.replicasOn(node),
+                                        topic.get(),
+                                        node,
+                                        load.replicasOn(node),
+                                        (REPLICA_BYTES + PARTITION_BYTES) >> 10)));
+            }
+        }
+        load.sharedBytes += added.sharedBytes;
+        added.replicas.forEach(load::addReplicas);
+        return Optional.empty();
+    }
+
+    private boolean fits(int node, Load added) {
+        long bytes = load.bytesOn(node) + added.bytesOn(node);
+        if (added.replicasOn(node) == 0) {
+            // A full broker still takes metadata, within a margin, so that brokers added to the cluster can be used.
+            return bytes <= account.limitBytes() + account.limitBytes() / 10;
+        }
+        return bytes <= account.limitBytes() && (node != nodeId || account.admits(bytes - ownBytesAtStart));
+    }
+
+    /** Adds what a change creates, and returns the name of its topic. */
+    private static Optional<String> count(ClusterImage image, MetadataChange change, Load added) {
+        if (change instanceof TopicCreated created) {
+            added.addTopic(created.topic());
+            return Optional.of(created.topic().name());
+        }
+        if (change instanceof PartitionsAdded more) {
+            added.addPartitions(more.partitions());
+            return image.topic(more.topicId()).map(TopicRegistration::name);
+        }
+        if (change instanceof PartitionChanged changed) {
+            Optional<TopicRegistration> topic = image.topic(changed.topicId());
+            List<Integer> before = topic.flatMap(
+                            found -> found.partition(changed.partition().partition()))
+                    .map(PartitionRegistration::replicas)
+                    .orElse(List.of());
+            changed.partition().replicas().stream()
+                    .filter(node -> !before.contains(node))
+                    .forEach(node -> added.addReplicas(node, 1));
+            return topic.map(TopicRegistration::name);
+        }
+        return Optional.empty();
+    }
+}

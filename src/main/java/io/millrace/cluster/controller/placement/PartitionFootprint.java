@@ -1,0 +1,26 @@
+package io.millrace.cluster.controller.placement;
+
+import io.millrace.cluster.PartitionRegistration;
+import io.millrace.cluster.TopicRegistration;
+
+/** Estimates of the heap that topics take on a broker, rounded up from measurements of busy partitions with three replicas. */
+public final class PartitionFootprint {
+    /** A topic, on every broker. */
+    static final long TOPIC_BYTES = 2_048;
+
+    /** The metadata of a partition, on every broker. */
+    static final long PARTITION_BYTES = 512;
+
+    /** A replica with one segment, on the broker that has it. */
+    static final long REPLICA_BYTES = 13_312;
+
+    private PartitionFootprint() {}
+
+    public static long of(TopicRegistration topic, int nodeId) {
+        long bytes = TOPIC_BYTES;
+        for (PartitionRegistration partition : topic.partitions()) {
+            bytes += PARTITION_BYTES + (partition.replicas().contains(nodeId) ? REPLICA_BYTES : 0);
+        }
+        return bytes;
+    }
+}

@@ -1,0 +1,38 @@
+package io.millrace.partition.housekeeping;
+
+import io.millrace.cluster.ClusterImage;
+import io.millrace.cluster.TopicRegistration;
+import io.millrace.cluster.controller.placement.PartitionFootprint;
+import io.millrace.cluster.runtime.ImageListener;
+import io.millrace.common.TopicId;
+import io.millrace.common.memory.HeapAccount;
+import io.millrace.partition.ImageDiff;
+import io.vertx.core.Future;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+
+/** Keeps the broker's heap account of topics and partitions in step with the metadata. Is given one image at a time. */
+public final class PartitionAccounting implements ImageListener {
+    private final HeapAccount account;
+    private final int nodeId;
+    private final Map<TopicId, Long> bytesByTopic = new HashMap<>();
+
+    public PartitionAccounting(HeapAccount account, int nodeId) {
+        this.account = account;
+        this.nodeId = nodeId;
+    }
+
+    @Override
+    public Future<Void> onImage(ClusterImage previous, ClusterImage current) {
+        ImageDiff diff = ImageDiff.between(previous, current);
+        for (TopicId removed : diff.removed()) {
+            account.add(-Objects.requireNonNullElse(bytesByTopic.remove(removed), 0L));
+        }
+        for (TopicRegistration topic : diff.changed()) {
+            long bytes = PartitionFootprint.of(topic, nodeId);
+            account.add(bytes - Objects.requireNonNullElse(bytesByTopic.put(topic.id(), bytes), 0L));
+        }
+        return Future.succeededFuture();
+    }
+}
