@@ -8,6 +8,8 @@ import java.nio.file.NotDirectoryException;
 
 /** What is wrong with a file, in words: for the most usual failures the JDK's message is the bare path. */
 public final class FileReasons {
+    private static final String RAISE_FILE_LIMIT = "raise the open file limit (ulimit -n) or lower max.connections";
+
     private FileReasons() {}
 
     /** A clause without a full stop, such as {@code no permission for /var/lib/millrace}. */
@@ -40,8 +42,11 @@ public final class FileReasons {
 
     /** What the operator should do about a failed write, as a clause without a full stop. */
     public static String remedy(Throwable failure) {
-        return isOutOfDescriptors(failure)
-                ? "raise the open file limit (ulimit -n) or lower max.connections"
-                : "free space or repair the disk";
+        return isOutOfDescriptors(failure) ? RAISE_FILE_LIMIT : "free space or repair the disk";
+    }
+
+    /** The same for a failed read. */
+    public static String readRemedy(Throwable failure) {
+        return isOutOfDescriptors(failure) ? RAISE_FILE_LIMIT : "check the disk";
     }
 }

@@ -314,20 +314,18 @@ final class QuorumVerticle extends VerticleBase implements QuorumNode.Outside {
             turn.run();
         } catch (IOException failed) {
             if (!stopped) { // Then it is closed.
-                tellOfJournal(FileReasons.of(failed));
+                tellOfJournal(FileReasons.of(failed), FileReasons.remedy(failed));
                 node.resign("its metadata journal cannot be written: " + journalTrouble);
             }
         }
     }
 
     /** The next turn fails as well, a fraction of a second later. */
-    private void tellOfJournal(String trouble) {
+    private void tellOfJournal(String trouble, String remedy) {
         if (!trouble.equals(journalTrouble) || nowMs() - toldOfJournalMs >= TELL_AGAIN_MS) {
             journalTrouble = trouble;
             toldOfJournalMs = nowMs();
-            LOG.error(
-                    "The metadata journal cannot be written ({}): free space or repair the disk. Meanwhile other nodes decide",
-                    trouble);
+            LOG.error("The metadata journal cannot be written ({}): {}. Meanwhile other nodes decide", trouble, remedy);
         }
     }
 

@@ -3,6 +3,7 @@ package io.millrace.service.data;
 import io.millrace.cluster.TierMark;
 import io.millrace.common.AbortedTransaction;
 import io.millrace.common.EpochEnd;
+import io.millrace.common.FileReasons;
 import io.millrace.common.Outcome;
 import io.millrace.common.Quoted;
 import io.millrace.common.Refusal;
@@ -146,7 +147,7 @@ final class FetchPass {
                         Refusal.Reason.STORAGE_ERROR,
                         hosted.get().topicPartition() + ": could not read offset " + read.offset() + " in "
                                 + hosted.get().log().directory() + " (" + Quoted.inside(failure.getMessage())
-                                + "): check the disk"));
+                                + "): " + FileReasons.readRemedy(failure)));
             } catch (RuntimeException broken) {
                 log.error("{} read at offset {} failed", hosted.get().topicPartition(), read.offset(), broken);
                 refuse(new Refusal(

@@ -3,6 +3,7 @@ package io.millrace.service.data;
 import io.millrace.cluster.ClusterView;
 import io.millrace.cluster.TierMark;
 import io.millrace.common.EpochEnd;
+import io.millrace.common.FileReasons;
 import io.millrace.common.Outcome;
 import io.millrace.common.Quoted;
 import io.millrace.common.Refusal;
@@ -190,7 +191,7 @@ public final class HostedOffsetService implements OffsetService {
                     Refusal.Reason.STORAGE_ERROR,
                     hosted.topicPartition() + ": could not search by time in "
                             + hosted.log().directory() + " (" + Quoted.inside(failure.getMessage())
-                            + "): check the disk");
+                            + "): " + FileReasons.readRemedy(failure));
         }
     }
 
