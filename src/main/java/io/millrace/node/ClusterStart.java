@@ -14,6 +14,7 @@ import io.millrace.cluster.controller.Decision;
 import io.millrace.common.Clock;
 import io.millrace.common.Outcome;
 import io.millrace.common.TopicId;
+import io.millrace.common.memory.HeapBudget;
 import io.millrace.config.BrokerConfig;
 import io.millrace.node.address.ClusterAddress;
 import io.millrace.node.address.Endpoints;
@@ -39,11 +40,13 @@ final class ClusterStart {
     private final BrokerConfig config;
     private final Clock clock;
     private final RandomGenerator random;
+    private final HeapBudget heap;
     private final ClusterLink link;
     private final ClusterStore store;
     private final StartCommits commits;
 
-    ClusterStart(BrokerConfig config, Clock clock, RandomGenerator random, ClusterLink link) {
+    ClusterStart(BrokerConfig config, Clock clock, RandomGenerator random, HeapBudget heap, ClusterLink link) {
+        this.heap = heap;
         this.config = config;
         this.clock = clock;
         this.random = random;
@@ -64,7 +67,8 @@ final class ClusterStart {
                 config,
                 new MetadataStart(config, store)::topicConfig,
                 clock,
-                store.state().image().clusterId());
+                heap,
+                Optional.of(store.state().image().clusterId()));
         steps.done("the logs", logs::close);
         removeStrays(logs);
         DamagedReplicas damaged = new DamagedReplicas(config.nodeId(), logs);

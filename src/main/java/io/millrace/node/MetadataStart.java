@@ -10,7 +10,6 @@ import io.millrace.cluster.controller.Decision;
 import io.millrace.cluster.controller.LogAdoption;
 import io.millrace.cluster.controller.LogAdoption.FoundLog;
 import io.millrace.cluster.controller.NodeStart;
-import io.millrace.common.ActiveProducer;
 import io.millrace.common.Outcome;
 import io.millrace.config.BrokerConfig;
 import io.millrace.config.TopicConfig;
@@ -118,10 +117,7 @@ final class MetadataStart {
                 found.topicPartition().topic(),
                 found.topicPartition().partition(),
                 found.latestLeaderEpoch(),
-                found.activeProducers().stream()
-                        .mapToLong(ActiveProducer::producerId)
-                        .max()
-                        .orElse(-1));
+                found.highestProducerId());
     }
 
     private BrokerRegistration registration() {

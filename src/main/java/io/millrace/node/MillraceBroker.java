@@ -87,7 +87,7 @@ public final class MillraceBroker implements RunningNode {
         return start(config, clock, broker -> {
             broker.listenForHttp(link.vertx());
             ClusterAddress own = ClusterAddress.of(InetAddress.getLoopbackAddress(), 0);
-            return new ClusterStart(config, clock, broker.random, link).found(own, broker.steps);
+            return new ClusterStart(config, clock, broker.random, broker.heap, link).found(own, broker.steps);
         });
     }
 
@@ -123,7 +123,7 @@ public final class MillraceBroker implements RunningNode {
                 .build();
         steps.done("the verticles", () -> vertx.close().await());
         listenForHttp(vertx);
-        return StandaloneStart.found(vertx, config, clock, random, steps);
+        return StandaloneStart.found(vertx, config, clock, random, heap, steps);
     }
 
     private Foundation join() throws IOException {
@@ -139,7 +139,7 @@ public final class MillraceBroker implements RunningNode {
                 this::listenForHttp,
                 http::tellOfWaiting,
                 restartWanted::tryComplete);
-        return new ClusterStart(config, clock, random, link).found(own, steps);
+        return new ClusterStart(config, clock, random, heap, link).found(own, steps);
     }
 
     private void listenForHttp(Vertx vertx) {

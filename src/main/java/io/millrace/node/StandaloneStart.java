@@ -4,6 +4,7 @@ import io.millrace.cluster.ClusterImage;
 import io.millrace.cluster.ClusterStore;
 import io.millrace.cluster.journal.JournalClusterStore;
 import io.millrace.common.Clock;
+import io.millrace.common.memory.HeapBudget;
 import io.millrace.config.BrokerConfig;
 import io.millrace.storage.directory.LogManager;
 import io.millrace.storage.directory.NewDirectories;
@@ -16,7 +17,8 @@ import java.util.random.RandomGenerator;
 final class StandaloneStart {
     private StandaloneStart() {}
 
-    static Foundation found(Vertx vertx, BrokerConfig config, Clock clock, RandomGenerator random, StartSteps steps)
+    static Foundation found(
+            Vertx vertx, BrokerConfig config, Clock clock, RandomGenerator random, HeapBudget heap, StartSteps steps)
             throws IOException {
         NewDirectories.requireFinished(config.logDirs());
         KafkaDirectories kafka = KafkaDirectories.look(config);
@@ -24,7 +26,7 @@ final class StandaloneStart {
         steps.done("the metadata store", store::close);
         boolean tookOver = kafka.takeOver(store);
         MetadataStart metadata = new MetadataStart(config, store);
-        LogManager logs = LogManager.open(config, metadata::topicConfig, clock);
+        LogManager logs = LogManager.open(config, metadata::topicConfig, clock, heap, Optional.empty());
         steps.done("the logs", logs::close);
         ClusterImage before = store.state().image();
         metadata.reconcile(logs, random, tookOver);

@@ -3,11 +3,14 @@ package io.millrace.partition;
 import io.millrace.common.Refusal;
 import io.millrace.record.RecordBatch;
 import io.millrace.storage.PartitionLog;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Where the first appends of a transaction wait until its coordinator knows that this partition is part of it (KIP-890).
@@ -18,6 +21,8 @@ import java.util.Optional;
  * question: the coordinator may have spoken of the transaction that this marker ended.
  */
 final class TransactionGate {
+    private static final Logger LOG = LoggerFactory.getLogger(TransactionGate.class);
+
     /** Producers whose first sequence is remembered after a failed question; the oldest is forgotten first. */
     private static final int MAX_FIRST_SEQUENCES = 1_000;
 
@@ -89,7 +94,7 @@ final class TransactionGate {
      * each transaction begins with it, otherwise the lowest that was seen.
      */
     private boolean mayBeFirst(Producer producer, int sequence, ProduceTransaction transaction) {
-        if (log.knowsProducer(producer.id())) {
+        if (isKnown(producer)) {
             return true;
         }
         if (transaction.adds()) {
@@ -101,6 +106,16 @@ final class TransactionGate {
             firstSequences.remove(firstSequences.keySet().iterator().next());
         }
         return sequence == first;
+    }
+
+    /** A producer whose state cannot be read is treated as new, which admits less; its append then reports the storage error. */
+    private boolean isKnown(Producer producer) {
+        try {
+            return log.knowsProducer(producer.id());
+        } catch (IOException unreadable) {
+            LOG.debug("{}: cannot read the state of producer {}", log.topicPartition(), producer.id(), unreadable);
+            return false;
+        }
     }
 
     private void ask(Producer producer, Queue queue) {

@@ -11,6 +11,7 @@ import io.millrace.record.RecordBatchValidator;
 import io.millrace.record.RecordReader;
 import io.millrace.storage.producer.AppendOrigin;
 import io.millrace.storage.producer.CompletedTransaction;
+import io.millrace.storage.producer.ProducerStateManager;
 import io.millrace.storage.producer.ProducerVerdict;
 import io.millrace.storage.segment.LogSegment;
 import io.millrace.storage.segment.RollPolicy;
@@ -69,7 +70,10 @@ final class LogAppender {
 
     AppendOutcome append(ByteBuffer batches, int leaderEpoch, AppendOrigin origin) throws IOException {
         state.failIfClosed();
-        if (aheadOfLog) {
+        ProducerStateManager producers = state.producers();
+        if (aheadOfLog
+                || producers.needsReload()
+                || producers.endOffset() != state.logEnd().offset()) {
             truncation.resetToLogEnd();
             aheadOfLog = false;
         }
@@ -114,7 +118,7 @@ final class LogAppender {
 
     /** Walks the batches: asks the producers' states, stamps offsets and epoch. Null when all may be appended. */
     private @Nullable AppendOutcome admit(ByteBuffer bytes, int leaderEpoch, AppendOrigin origin)
-            throws CorruptRecordException {
+            throws CorruptRecordException, IOException {
         nextOffset = state.logEnd().offset();
         maxTimestampMs = RecordBatch.NO_TIMESTAMP;
         skipsOffsets = false;
@@ -161,7 +165,8 @@ final class LogAppender {
                         + state.topicPartition() + ".");
     }
 
-    private @Nullable AppendOutcome lead(int leaderEpoch, AppendOrigin origin) throws CorruptRecordException {
+    private @Nullable AppendOutcome lead(int leaderEpoch, AppendOrigin origin)
+            throws CorruptRecordException, IOException {
         ProducerVerdict verdict = state.producers().check(batch, origin);
         if (verdict instanceof ProducerVerdict.Duplicate duplicate) {
             return new AppendOutcome.Duplicate(

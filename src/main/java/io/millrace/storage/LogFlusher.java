@@ -85,11 +85,17 @@ final class LogFlusher {
         LogPosition end = state.logEnd();
         long nowNanos = state.environment().clock().nowNanos();
         if (end.segmentBaseOffset() != companionsAt.segmentBaseOffset()
-                || (end.position() - companionsAt.position() >= COMPANION_INTERVAL_BYTES
+                || (end.position() - companionsAt.position() >= intervalBytes()
                         && nowNanos - companionsAtNanos >= COMPANION_INTERVAL_NANOS)) {
             companionsAtNanos = nowNanos;
             writeCompanions(end);
         }
+    }
+
+    /** Large snapshots are written less often, so that they stay a fraction of what the log writes. */
+    private long intervalBytes() {
+        return Math.max(
+                COMPANION_INTERVAL_BYTES, 4 * state.producers().snapshots().lastSizeBytes());
     }
 
     private void writeCompanions(LogPosition end) {

@@ -85,13 +85,17 @@ public final class LogLoader {
         }
         epochs.truncateFromEnd(end);
         epochs.truncateFromStart(start);
-        ProducerStateManager producers =
-                new ProducerStateManager(topicPartition, directory, environment.producerIdExpirationMs());
+        ProducerStateManager producers = environment.newProducers(topicPartition, directory);
         producers
                 .snapshots()
                 .deleteStrays(segments.stream().map(LogSegment::baseOffset).toList());
-        LogRebuild.producers(
-                producers, segments, start, end, environment.clock().nowMs(), window);
+        try {
+            LogRebuild.producers(
+                    producers, segments, start, end, environment.clock().nowMs(), window);
+        } catch (IOException | RuntimeException failed) {
+            producers.forgetProducers();
+            throw failed;
+        }
         LogSegment active = segments.get(segments.size() - 1);
         LoadedLog loaded = new LoadedLog(
                 topicPartition,
@@ -124,7 +128,7 @@ public final class LogLoader {
                 directory,
                 new LogSegments(List.of(active)),
                 LeaderEpochCache.load(directory.resolve(LeaderEpochCache.FILE_NAME)),
-                new ProducerStateManager(topicPartition, directory, environment.producerIdExpirationMs()),
+                environment.newProducers(topicPartition, directory),
                 0,
                 new LogPosition(0, 0, 0),
                 OptionalLong.empty());

@@ -58,6 +58,7 @@ public record LogParts(
     void abandon() throws IOException {
         state.close();
         flusher.space().release();
+        state.producers().forgetProducers();
         for (LogSegment segment : state.segments().list()) {
             segment.close();
         }

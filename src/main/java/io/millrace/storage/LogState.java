@@ -25,6 +25,9 @@ import org.slf4j.LoggerFactory;
 public final class LogState {
     private static final Logger LOG = LoggerFactory.getLogger(LogState.class);
 
+    /** The heap of a sealed segment, whatever its size. */
+    private static final long SEGMENT_HEAP_BYTES = 1_536;
+
     private final TopicPartition topicPartition;
     private volatile TopicId topicId;
     private final LogEnvironment environment;
@@ -51,6 +54,8 @@ public final class LogState {
 
     /** How often the log was cut; a flush taken before a cut says nothing about what came after. */
     private volatile long truncations;
+
+    private int accountedSegments;
 
     LogState(LoadedLog loaded, TopicConfig config, LogEnvironment environment) {
         this.topicPartition = loaded.topicPartition();
@@ -104,7 +109,7 @@ public final class LogState {
     public void directory(Path directory) {
         this.directory = directory;
         gaps = new KnownGaps(directory);
-        producers.snapshots().directory(directory);
+        producers.directory(directory);
         segments.list().forEach(segment -> segment.records().movedTo(directory));
     }
 
@@ -202,6 +207,13 @@ public final class LogState {
         producers.takeSnapshot();
     }
 
+    /** Writes a snapshot if producers were evicted to disk, so that a copy of the log's files has their state. */
+    public void snapshotEvictedProducers() throws IOException {
+        if (producers.hasEvicted()) {
+            takeProducerSnapshot();
+        }
+    }
+
     /** Waits until the aborted transactions of the active segment are on the disk. */
     public void forceTransactions() throws IOException {
         TransactionIndex transactions = segments.active().indexes().transactions();
@@ -256,6 +268,16 @@ public final class LogState {
 
     void close() {
         closed = true;
+        accountForSegments();
+    }
+
+    /** Updates the broker's heap account with the number of sealed segments. */
+    void accountForSegments() {
+        int sealed = closed ? 0 : segments.count() - 1;
+        if (sealed != accountedSegments) {
+            environment.partitionHeap().add((sealed - accountedSegments) * SEGMENT_HEAP_BYTES);
+            accountedSegments = sealed;
+        }
     }
 
     void failIfClosed() throws IOException {

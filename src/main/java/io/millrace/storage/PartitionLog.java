@@ -13,6 +13,7 @@ import io.millrace.storage.file.LogFiles;
 import io.millrace.storage.file.PartitionMetadataFile;
 import io.millrace.storage.file.SpareRoom;
 import io.millrace.storage.producer.AppendOrigin;
+import io.millrace.storage.producer.ProducerStateManager;
 import io.millrace.storage.segment.Retention;
 import io.millrace.storage.segment.RollPolicy;
 import java.io.IOException;
@@ -207,9 +208,11 @@ public final class PartitionLog {
         return parts.flusher().space().due();
     }
 
-    /** Gives space back that was prepared and is not used; to be called again and again. */
+    /** Releases unused preallocation, and producer state if the broker needs the heap. Called periodically. */
     public void giveSpaceBack() throws IOException {
         if (!parts.state().isClosed()) {
+            parts.state().accountForSegments();
+            parts.state().producers().evictIfNeeded();
             parts.flusher().space().giveBack();
         }
     }
@@ -320,13 +323,18 @@ public final class PartitionLog {
     }
 
     /** Whether this log remembers a producer. */
-    public boolean knowsProducer(long producerId) {
+    public boolean knowsProducer(long producerId) throws IOException {
         return parts.state().producers().knows(producerId);
     }
 
-    /** Every producer that this log remembers. */
+    /** See {@link ProducerStateManager#activeProducers}. */
     public List<ActiveProducer> activeProducers() {
         return parts.state().producers().activeProducers();
+    }
+
+    /** No producer that this log remembers has a higher ID; -1 if there is none. */
+    public long highestProducerId() {
+        return parts.state().producers().highestProducerId();
     }
 
     /** Forgets producers that have been idle for {@code producer.id.expiration.ms}. */

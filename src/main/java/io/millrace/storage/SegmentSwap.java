@@ -2,7 +2,7 @@ package io.millrace.storage;
 
 import io.millrace.common.file.FileReplacement;
 import io.millrace.storage.file.LogFiles;
-import io.millrace.storage.producer.LastWrite;
+import io.millrace.storage.producer.LastWrites;
 import io.millrace.storage.segment.LogSegment;
 import io.millrace.storage.segment.SegmentFile;
 import io.millrace.storage.segment.SegmentIndexes;
@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,7 +41,7 @@ public final class SegmentSwap {
     }
 
     /** Where each known producer wrote last, which compaction must not make the log forget. */
-    public Map<Long, LastWrite> lastWrites() {
+    public LastWrites lastWrites() {
         return state.producers().lastWrites();
     }
 

@@ -136,7 +136,7 @@ class PartitionOwnerTest {
     }
 
     @Test
-    void letsItsPartitionsForgetIdleProducers() {
+    void letsItsPartitionsForgetIdleProducers() throws IOException {
         long longAgoMs =
                 SystemClock.INSTANCE.nowMs() - 2L * BrokerConfig.defaults().producerIdExpirationMs();
         ByteBuffer old = RecordBatchBuilder.plain()

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.millrace.common.Outcome;
 import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
+import io.millrace.common.memory.HeapBudget;
 import io.millrace.config.BrokerConfig;
 import io.millrace.config.TopicConfig;
 import io.millrace.record.RecordBatch;
@@ -23,7 +24,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** One log in a directory of its own, with what a test does to it all the time. */
 public final class LogFixture implements AutoCloseable {
@@ -34,7 +37,7 @@ public final class LogFixture implements AutoCloseable {
 
     final ManualClock clock = new ManualClock(START_MS);
     private Path directory;
-    private final FileOpener opener;
+    private final Opening opening;
     private TopicConfig config;
     private LogManager manager;
     private PartitionLog log;
@@ -44,15 +47,30 @@ public final class LogFixture implements AutoCloseable {
     }
 
     LogFixture(Path directory, TopicConfig config, FileOpener opener) throws IOException {
+        this(directory, config, (broker, topics, time) -> LogManager.open(broker, topics, time, opener));
+    }
+
+    LogFixture(Path directory, TopicConfig config, HeapBudget heap) throws IOException {
+        this(
+                directory,
+                config,
+                (broker, topics, time) -> LogManager.open(broker, topics, time, heap, Optional.empty()));
+    }
+
+    private LogFixture(Path directory, TopicConfig config, Opening opening) throws IOException {
         this.directory = directory;
         this.config = config;
-        this.opener = opener;
+        this.opening = opening;
         open();
+    }
+
+    private interface Opening {
+        LogManager open(BrokerConfig broker, Function<String, TopicConfig> topics, ManualClock time) throws IOException;
     }
 
     private void open() throws IOException {
         BrokerConfig broker = BrokerConfig.defaults().with("log.dirs", directory.toString());
-        manager = LogManager.open(broker, topic -> config, clock, opener);
+        manager = opening.open(broker, topic -> config, clock);
         log = manager.create(PARTITION, TOPIC_ID, config);
     }
 

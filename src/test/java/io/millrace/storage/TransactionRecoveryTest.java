@@ -11,7 +11,6 @@ import io.millrace.record.RecordBatch;
 import io.millrace.storage.file.DeletionQueue;
 import io.millrace.storage.file.FileOpener;
 import io.millrace.storage.producer.AppendOrigin;
-import io.millrace.storage.producer.ProducerStateManager;
 import io.millrace.testkit.ManualClock;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -140,21 +139,19 @@ class TransactionRecoveryTest {
     }
 
     @Test
-    void forgetsTheIdlestProducersWhenThereAreTooMany() throws IOException {
+    void remembersEveryProducerHoweverManyThereAre() throws IOException {
         try (LogFixture fixture = new LogFixture(directory, TopicConfig.defaults())) {
             PartitionLog log = fixture.log();
             begin(log, 7, FIRST, 1);
-            for (int producer = 0; producer < ProducerStateManager.MAX_IDLE_PRODUCERS; producer++) {
+            for (int producer = 0; producer < 12_000; producer++) {
                 fixture.append(fixture.producerBatch(1_000 + producer, 0, 0, 1));
                 fixture.clock.advanceMs(1);
             }
 
             fixture.append(fixture.producerBatch(999_999, 0, 0, 1));
 
-            assertThat(log.activeProducers()).hasSize(2 + ProducerStateManager.MAX_IDLE_PRODUCERS * 3 / 4);
-            assertThat(log.knowsProducer(1_000)).isFalse();
-            assertThat(log.knowsProducer(1_000 + ProducerStateManager.MAX_IDLE_PRODUCERS - 1))
-                    .isTrue();
+            assertThat(log.activeProducers()).hasSize(12_002);
+            assertThat(log.knowsProducer(1_000)).isTrue();
             assertThat(log.inTransaction(7, FIRST)).isTrue();
         }
     }

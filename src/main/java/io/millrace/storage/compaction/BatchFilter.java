@@ -5,9 +5,8 @@ import io.millrace.record.CorruptRecordException;
 import io.millrace.record.RecordBatch;
 import io.millrace.record.RecordBatchBuilder;
 import io.millrace.record.RecordReader;
-import io.millrace.storage.producer.LastWrite;
+import io.millrace.storage.producer.LastWrites;
 import java.nio.ByteBuffer;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,7 +25,7 @@ final class BatchFilter {
      * @param endOffset where the round ends (exclusive): the batch that ends there stays, even empty
      * @param heldByAll where tombstones and markers begin that some replica may not have
      */
-    record Round(Map<Long, LastWrite> lastWrites, long endOffset, long heldByAll, long deleteRetentionMs, long nowMs) {
+    record Round(LastWrites lastWrites, long endOffset, long heldByAll, long deleteRetentionMs, long nowMs) {
         /** Whether what is deleted, or ended, at an offset is known to everybody who needs to know. */
         boolean isOver(RecordBatch batch, long offset) {
             return batch.hasDeleteHorizon() && batch.deleteHorizonMs() <= nowMs && offset < heldByAll;
@@ -104,17 +103,7 @@ final class BatchFilter {
 
     private @Nullable ByteBuffer emptyOrNothing(RecordBatch batch) {
         boolean endsRound = batch.nextOffset() == round.endOffset;
-        return endsRound || isLastOfProducer(batch) ? RecordBatchBuilder.emptyOf(batch) : null;
-    }
-
-    private boolean isLastOfProducer(RecordBatch batch) {
-        LastWrite last = batch.hasProducerId() ? round.lastWrites.get(batch.producerId()) : null;
-        if (last == null) {
-            return false;
-        }
-        return last.lastOffset() >= 0
-                ? batch.lastOffset() == last.lastOffset()
-                : batch.isControl() && batch.producerEpoch() == last.producerEpoch();
+        return endsRound || round.lastWrites.mustKeep(batch) ? RecordBatchBuilder.emptyOf(batch) : null;
     }
 
     private static ByteBuffer whole(RecordBatch batch) {

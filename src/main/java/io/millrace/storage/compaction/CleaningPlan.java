@@ -3,9 +3,8 @@ package io.millrace.storage.compaction;
 import io.millrace.config.TopicConfig;
 import io.millrace.storage.CleanableSegment;
 import io.millrace.storage.PartitionLog;
-import io.millrace.storage.producer.LastWrite;
+import io.millrace.storage.producer.LastWrites;
 import java.util.List;
-import java.util.Map;
 
 /**
  * What one compaction of a log is to do, as its owner saw the log. Immutable.
@@ -18,7 +17,7 @@ public record CleaningPlan(
         PartitionLog log,
         List<CleanableSegment> segments,
         long firstDirtyOffset,
-        Map<Long, LastWrite> lastWrites,
+        LastWrites lastWrites,
         long heldByAll,
         TopicConfig config,
         long nowMs) {

@@ -162,6 +162,7 @@ public final class FutureReplica {
         }
         state.segments().active().persistIndexes();
         state.forceTransactions();
+        state.snapshotEvictedProducers();
         follow(Long.MAX_VALUE);
         for (LogSegment segment : state.segments().list()) {
             CopiedSegment copy = Objects.requireNonNull(copied.get(segment.baseOffset()), "segment not copied");
@@ -254,10 +255,7 @@ public final class FutureReplica {
         copied.put(segment.baseOffset(), new CopiedSegment(segment, known.bytes(), true));
     }
 
-    /**
-     * Producer snapshots, leader epochs, the topic's id. No fresh snapshot is taken: it would know the last batch of each
-     * producer only, and a start after a crash could not tell the batches before it that are sent again.
-     */
+    /** Producer snapshots, leader epochs, the topic's id. */
     private void copyState(Path home) throws IOException {
         try (Stream<Path> files = Files.list(home)) {
             for (Path file : files.toList()) {

@@ -5,6 +5,7 @@ import io.millrace.common.FileReasons;
 import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
 import io.millrace.common.file.FileReplacement;
+import io.millrace.common.memory.HeapBudget;
 import io.millrace.config.BrokerConfig;
 import io.millrace.config.TopicConfig;
 import io.millrace.storage.LogEnvironment;
@@ -83,28 +84,38 @@ public final class LogManager implements AutoCloseable {
         return open(config, topicConfigs, clock, FileOpener.SYSTEM);
     }
 
-    /** As {@link #open(BrokerConfig, Function, Clock)}, for a node of a cluster whose id is known. */
+    /** As {@link #open(BrokerConfig, Function, Clock)}, within a broker's heap limits, and with the cluster's ID if it is known. */
     public static LogManager open(
-            BrokerConfig config, Function<String, TopicConfig> topicConfigs, Clock clock, String clusterId)
+            BrokerConfig config,
+            Function<String, TopicConfig> topicConfigs,
+            Clock clock,
+            HeapBudget heap,
+            Optional<String> clusterId)
             throws StorageException {
-        return open(config, topicConfigs, clock, FileOpener.SYSTEM, Optional.of(clusterId));
+        return open(
+                config,
+                topicConfigs,
+                LogEnvironment.create(clock, FileOpener.SYSTEM, config.producerIdExpirationMs(), heap),
+                clusterId);
     }
 
     /** As {@link #open(BrokerConfig, Function, Clock)}, with another way to open records files. */
     public static LogManager open(
             BrokerConfig config, Function<String, TopicConfig> topicConfigs, Clock clock, FileOpener opener)
             throws StorageException {
-        return open(config, topicConfigs, clock, opener, Optional.empty());
+        return open(
+                config,
+                topicConfigs,
+                LogEnvironment.create(clock, opener, config.producerIdExpirationMs()),
+                Optional.empty());
     }
 
     private static LogManager open(
             BrokerConfig config,
             Function<String, TopicConfig> topicConfigs,
-            Clock clock,
-            FileOpener opener,
+            LogEnvironment environment,
             Optional<String> clusterId)
             throws StorageException {
-        LogEnvironment environment = LogEnvironment.create(clock, opener, config.producerIdExpirationMs());
         DirectoryOpening directories = DirectoryOpening.open(config.logDirs());
         try {
             for (LogDirectory directory : directories.online()) {

@@ -1,6 +1,6 @@
 /**
  * All logs of a node over its log directories: finding and loading them at start, whose data they are, and moves
- * between directories. May use common, config, record, storage, storage.file and storage.segment.
+ * between directories. May use common, common.memory, config, record, storage, storage.file and storage.segment.
  */
 @NullMarked
 package io.millrace.storage.directory;

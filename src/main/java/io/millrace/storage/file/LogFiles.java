@@ -18,6 +18,9 @@ public final class LogFiles {
     public static final String TIME_INDEX = ".timeindex";
     public static final String TRANSACTION_INDEX = ".txnindex";
     public static final String SNAPSHOT = ".snapshot";
+    /** Prefix of the scratch files that hold evicted producer state. */
+    public static final String PRODUCER_SPILL = "millrace.producers.";
+
     /** Renamed away, waiting for its removal. */
     public static final String DELETED = ".deleted";
     /** Output of a compaction that has not finished. */

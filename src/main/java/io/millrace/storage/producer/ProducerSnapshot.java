@@ -1,33 +1,39 @@
 package io.millrace.storage.producer;
 
-import io.millrace.common.file.FileReplacement;
-import io.millrace.record.CorruptRecordException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Collection;
-import java.util.LinkedHashMap;
-import java.util.Map;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 import java.util.zip.CRC32C;
 
 /**
- * The {@code .snapshot} file of producer states, named by the offset it was taken at.
+ * The {@code .snapshot} file of producer states, named by the offset it was taken at. A {@link SpillFile} has the same format.
  *
- * <p>Layout: version 2, CRC32C 4 (of everything behind it), count 4, then per producer: producer id 8, epoch 2, last
- * sequence 4, last offset 8, offset delta 4, timestamp 8, coordinator epoch 4, first offset of the open transaction 8 (-1:
- * none). A producer has one entry for each batch that is remembered, oldest first, where Kafka writes the last batch alone:
- * Kafka's reader keeps the last entry it meets, and ours knows a repetition of every batch that was in flight at a stop.
+ * <p>Layout: version 2, CRC32C 4 (of everything after it), count 4, then {@link ProducerEntries}. Files written here are sorted by
+ * producer ID; those of Kafka and of older versions are not. A file is never changed in place.
  */
 final class ProducerSnapshot {
+    static final short VERSION = 1;
+    static final int COUNT_AT = 6;
+    static final int HEADER_BYTES = 10;
+    static final int BLOCK_BYTES = 512 * ProducerEntries.ENTRY_BYTES;
+
     private static final String SUFFIX = ".snapshot";
     private static final int OFFSET_DIGITS = 20;
-    private static final short VERSION = 1;
-    private static final int CRC_AT = 2;
-    private static final int COUNT_AT = 6;
-    private static final int HEADER_BYTES = 10;
-    private static final int ENTRY_BYTES = 46;
+
+    /** The content of a file is not a valid snapshot. */
+    static final class Corrupt extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        Corrupt(String message) {
+            super(message);
+        }
+    }
 
     private ProducerSnapshot() {}
 
@@ -49,87 +55,71 @@ final class ProducerSnapshot {
         }
     }
 
-    /** Not forced: the checksum tells, and the batches behind an older snapshot hold the same. */
-    static void write(Path file, Collection<ProducerState> states) throws IOException {
-        int count = 0;
-        for (ProducerState state : states) {
-            count += Math.max(1, state.batchCount());
-        }
-        ByteBuffer content = ByteBuffer.allocate(HEADER_BYTES + count * ENTRY_BYTES);
-        content.putShort(VERSION).putInt(0).putInt(count);
-        for (ProducerState state : states) {
-            for (int slot = 0; slot < state.batchCount() - 1; slot++) {
-                putEarlierBatch(content, state, slot);
+    /**
+     * Replaces a file, without an fsync: the checksum detects a torn file, and an older snapshot plus the log hold the same.
+     *
+     * @param observer is shown each producer that is written
+     * @return the size of the file
+     */
+    static long write(Path file, ProducerCursor producers, Consumer<ProducerEntries> observer) throws IOException {
+        Path temporary = file.resolveSibling(file.getFileName() + ".tmp");
+        long sizeBytes = HEADER_BYTES;
+        try (FileChannel channel = FileChannel.open(
+                temporary,
+                StandardOpenOption.CREATE,
+                StandardOpenOption.TRUNCATE_EXISTING,
+                StandardOpenOption.READ,
+                StandardOpenOption.WRITE)) {
+            ByteBuffer block = ByteBuffer.allocate(BLOCK_BYTES);
+            for (ProducerEntries entries = producers.next(); entries != null; entries = producers.next()) {
+                if (block.remaining() < entries.sizeBytes()) {
+                    sizeBytes += write(channel, block, sizeBytes);
+                }
+                entries.copyTo(block);
+                observer.accept(entries);
             }
-            putState(content, state);
+            sizeBytes += write(channel, block, sizeBytes);
+            writeHeader(temporary, channel, block, sizeBytes);
+        } catch (IOException failed) {
+            Files.deleteIfExists(temporary);
+            throw failed;
         }
-        content.flip();
-        content.putInt(CRC_AT, crcOf(content));
-        FileReplacement.write(file, content, FileReplacement.Durability.LATER);
+        Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        return sizeBytes;
     }
 
-    private static void putEarlierBatch(ByteBuffer content, ProducerState state, int slot) {
-        content.putLong(state.producerId())
-                .putShort(state.producerEpoch())
-                .putInt(state.lastSequence(slot))
-                .putLong(state.lastOffset(slot))
-                .putInt(state.lastOffsetDelta(slot))
-                .putLong(state.timestampMs(slot))
-                .putInt(state.coordinatorEpoch())
-                .putLong(ProducerState.NO_TRANSACTION);
-    }
-
-    private static void putState(ByteBuffer content, ProducerState state) {
-        content.putLong(state.producerId())
-                .putShort(state.producerEpoch())
-                .putInt(state.lastSequence())
-                .putLong(state.lastOffset())
-                .putInt(state.lastOffsetDelta())
-                .putLong(state.lastTimestampMs())
-                .putInt(state.coordinatorEpoch())
-                .putLong(state.transactionFirstOffset());
-    }
-
-    private static int crcOf(ByteBuffer content) {
+    /** Reads the entries back, because the checksum begins with their count, which is known last. */
+    private static void writeHeader(Path file, FileChannel channel, ByteBuffer block, long sizeBytes)
+            throws IOException {
+        int count = Math.toIntExact((sizeBytes - HEADER_BYTES) / ProducerEntries.ENTRY_BYTES);
         CRC32C crc = new CRC32C();
-        crc.update(content.slice(COUNT_AT, content.limit() - COUNT_AT));
-        return (int) crc.getValue();
+        crc.update(block.clear().putInt(count).flip());
+        for (long at = HEADER_BYTES; at < sizeBytes; at += BLOCK_BYTES) {
+            crc.update(read(file, channel, block.clear().limit((int) Math.min(BLOCK_BYTES, sizeBytes - at)), at));
+        }
+        write(
+                channel,
+                block.clear().putShort(VERSION).putInt((int) crc.getValue()).putInt(count),
+                0);
     }
 
-    /** @throws CorruptRecordException the file is not what a snapshot must be */
-    static Collection<ProducerState> read(Path file) throws IOException, CorruptRecordException {
-        ByteBuffer content = ByteBuffer.wrap(Files.readAllBytes(file));
-        if (content.limit() < HEADER_BYTES) {
-            throw new CorruptRecordException(file + " has only " + content.limit() + " bytes");
+    /** Writes and clears a buffer that was filled from its start; returns the number of bytes. */
+    private static int write(FileChannel channel, ByteBuffer block, long position) throws IOException {
+        int sizeBytes = block.flip().remaining();
+        while (block.hasRemaining()) {
+            channel.write(block, position + block.position());
         }
-        short version = content.getShort();
-        int crc = content.getInt();
-        int count = content.getInt();
-        if (version != VERSION) {
-            throw new CorruptRecordException(file + " has the version " + version + " instead of " + VERSION);
-        }
-        if (crc != crcOf(content)) {
-            throw new CorruptRecordException(file + " does not match its checksum");
-        }
-        if (count < 0 || (long) count * ENTRY_BYTES != content.remaining()) {
-            throw new CorruptRecordException(file + " does not hold the " + count + " producers it counts");
-        }
-        Map<Long, ProducerState> states = new LinkedHashMap<>();
-        for (int index = 0; index < count; index++) {
-            readEntry(content, states.computeIfAbsent(content.getLong(), ProducerState::new));
-        }
-        return states.values();
+        block.clear();
+        return sizeBytes;
     }
 
-    private static void readEntry(ByteBuffer content, ProducerState state) {
-        short epoch = content.getShort();
-        int lastSequence = content.getInt();
-        long lastOffset = content.getLong();
-        int offsetDelta = content.getInt();
-        long timestampMs = content.getLong();
-        if (lastOffset >= 0) {
-            state.addBatch(epoch, lastSequence, lastOffset, offsetDelta, timestampMs);
+    /** Fills a buffer from its start to its limit and returns it flipped. */
+    static ByteBuffer read(Path file, FileChannel channel, ByteBuffer target, long position) throws IOException {
+        while (target.hasRemaining()) {
+            if (channel.read(target, position + target.position()) < 0) {
+                throw new Corrupt(file + " ends before byte " + (position + target.limit()));
+            }
         }
-        state.restore(epoch, content.getInt(), timestampMs, content.getLong());
+        return target.flip();
     }
 }

@@ -16,6 +16,7 @@ public final class ProducerSnapshots {
     private static final long NONE = -1;
 
     private Path directory;
+    private long lastSizeBytes;
     /** Offsets of the files; null until first asked for. */
     private @Nullable NavigableSet<Long> known;
 
@@ -24,7 +25,7 @@ public final class ProducerSnapshots {
     }
 
     /** The log's directory was renamed or moved. */
-    public void directory(Path directory) {
+    void directory(Path directory) {
         this.directory = directory;
     }
 
@@ -32,9 +33,14 @@ public final class ProducerSnapshots {
         return ProducerSnapshot.file(directory, offset);
     }
 
-    void write(long offset, Collection<ProducerState> states) throws IOException {
-        ProducerSnapshot.write(file(offset), states);
+    void write(long offset, ProducerTable producers) throws IOException {
+        lastSizeBytes = producers.writeTo(file(offset));
         offsets().add(offset);
+    }
+
+    /** The size of the last snapshot that was written. */
+    public long lastSizeBytes() {
+        return lastSizeBytes;
     }
 
     OptionalLong newest() throws IOException {

@@ -15,6 +15,11 @@ final class ProducerState {
 
     static final long NO_TRANSACTION = -1;
 
+    /** The heap that a state takes with its map entry, if it has had one batch and if it has had more. */
+    static final int SMALL_HEAP_BYTES = 192;
+
+    static final int LARGE_HEAP_BYTES = 368;
+
     /** Half of all sequences: beyond it nobody can tell what is behind from what is ahead. */
     private static final long UNBROKEN_MAX = 1L << 30;
 
@@ -31,6 +36,9 @@ final class ProducerState {
 
     /** Records up to the last one whose sequences follow each other without a gap: all of them are in the log. */
     private long unbrokenCount;
+
+    /** The producer has expired, and this state only hides an older one on disk. */
+    private boolean tombstone;
 
     /** One batch of this producer; reused in place when it falls out. */
     private static final class Batch {
@@ -52,6 +60,18 @@ final class ProducerState {
 
     long producerId() {
         return producerId;
+    }
+
+    int heapBytes() {
+        return batches.length == 1 ? SMALL_HEAP_BYTES : LARGE_HEAP_BYTES;
+    }
+
+    boolean isTombstone() {
+        return tombstone;
+    }
+
+    void makeTombstone() {
+        tombstone = true;
     }
 
     short producerEpoch() {
@@ -136,6 +156,20 @@ final class ProducerState {
         int toItsLast = RecordBatch.subtractSequence(lastSequence(), batch.lastSequence());
         int toOldest = RecordBatch.subtractSequence(lastSequence(), batches[0].firstSequence());
         return toItsFirst < unbrokenCount && toItsLast > toOldest && toItsLast <= toItsFirst;
+    }
+
+    /** Whether records before the retained batches are known to be in the log. */
+    boolean isUnbrokenBeyondBatches() {
+        return batchCount == MAX_BATCHES
+                && unbrokenCount > RecordBatch.subtractSequence(lastSequence(), batches[0].firstSequence()) + 1L;
+    }
+
+    int unbrokenCount() {
+        return (int) unbrokenCount;
+    }
+
+    void unbrokenCount(int count) {
+        unbrokenCount = count;
     }
 
     /** What to say to a batch that {@link #hasForgotten}: it stands before the oldest that is remembered. */

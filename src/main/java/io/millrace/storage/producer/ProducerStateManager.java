@@ -2,19 +2,16 @@ package io.millrace.storage.producer;
 
 import io.millrace.common.ActiveProducer;
 import io.millrace.common.Invariants;
+import io.millrace.common.Refusal;
 import io.millrace.common.TopicPartition;
 import io.millrace.record.ControlRecord;
 import io.millrace.record.CorruptRecordException;
 import io.millrace.record.RecordBatch;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,46 +25,51 @@ public final class ProducerStateManager {
     private static final Logger log = LoggerFactory.getLogger(ProducerStateManager.class);
     private static final long NEVER = -1;
 
-    /** How many producers are remembered before the idlest are forgotten, those with open transactions not counted. */
-    public static final int MAX_IDLE_PRODUCERS = 10_000;
-
     private final TopicPartition partition;
     private final int producerIdExpirationMs;
     private final ProducerChecks checks;
     private final ProducerSnapshots snapshots;
-    private final Map<Long, ProducerState> producers = new HashMap<>();
+    private final ProducerMemory memory;
+    private final ProducerTable producers;
     private final UndecidedTransactions undecided = new UndecidedTransactions();
 
     private long endOffset;
     private long lastSnapshotOffset = NEVER;
-    /** The producer of the last batch: the next one is mostly of the same, and found without a lookup. */
-    private @Nullable ProducerState last;
 
+    /** Stays true if loading a snapshot failed. */
+    private boolean loading;
     /**
      * @param producerIdExpirationMs how long an idle producer without an open transaction is remembered
      */
-    public ProducerStateManager(TopicPartition partition, Path directory, int producerIdExpirationMs) {
+    public ProducerStateManager(
+            TopicPartition partition, Path directory, int producerIdExpirationMs, ProducerMemory memory) {
         this.partition = partition;
         this.checks = new ProducerChecks(partition);
         this.snapshots = new ProducerSnapshots(directory);
+        this.memory = memory;
+        this.producers = new ProducerTable(directory, memory);
         this.producerIdExpirationMs = producerIdExpirationMs;
     }
 
-    private @Nullable ProducerState find(long producerId) {
-        ProducerState known = last;
-        if (known == null || known.producerId() != producerId) {
-            known = producers.get(producerId);
-            last = known == null ? last : known;
-        }
-        return known;
+    /** The log's directory was renamed or moved. */
+    public void directory(Path directory) {
+        snapshots.directory(directory);
+        producers.directory(directory);
     }
 
-    /** Judges a batch before it is written; changes nothing and allocates nothing when it accepts. */
-    public ProducerVerdict check(RecordBatch batch, AppendOrigin origin) throws CorruptRecordException {
-        if (origin == AppendOrigin.REPLICATION) {
-            return ProducerVerdict.ACCEPTED; // What a leader sends has been judged there.
+    /** Checks a batch before it is written. Changes no state, and allocates nothing if it accepts a producer that is on the heap. */
+    public ProducerVerdict check(RecordBatch batch, AppendOrigin origin) throws CorruptRecordException, IOException {
+        if (origin == AppendOrigin.REPLICATION || !batch.hasProducerId()) {
+            return ProducerVerdict.ACCEPTED; // The leader has checked what it replicates.
         }
-        return batch.hasProducerId() ? checks.judge(batch, find(batch.producerId()), origin) : ProducerVerdict.ACCEPTED;
+        ProducerState state = producers.find(batch.producerId());
+        ProducerVerdict verdict = checks.judge(batch, state, origin);
+        boolean begins = origin.ofProducer() && batch.isTransactional() && (state == null || !state.inTransaction());
+        if (verdict == ProducerVerdict.ACCEPTED && begins && !memory.admitsTransaction()) {
+            return new ProducerVerdict.Refused(
+                    new Refusal(Refusal.Reason.THROTTLED, memory.reject("open another transaction on " + partition)));
+        }
+        return verdict;
     }
 
     /**
@@ -75,7 +77,7 @@ public final class ProducerStateManager {
      *
      * @return the transaction it ended; empty for all batches but markers
      */
-    public Optional<CompletedTransaction> append(RecordBatch batch) throws CorruptRecordException {
+    public Optional<CompletedTransaction> append(RecordBatch batch) throws CorruptRecordException, IOException {
         Optional<CompletedTransaction> completed = Optional.empty();
         if (batch.hasProducerId()) {
             Optional<ControlRecord> marker = batch.isControl() ? ProducerChecks.markerIn(batch) : Optional.empty();
@@ -89,52 +91,24 @@ public final class ProducerStateManager {
         return completed;
     }
 
-    private ProducerState findOrAdd(long producerId) {
-        ProducerState state = find(producerId);
-        if (state == null) {
-            forgetIdlest();
-            state = new ProducerState(producerId);
-            producers.put(producerId, state);
-            last = state;
-        }
-        return state;
-    }
-
-    /** Makes room by a quarter at once: what was forgotten may come again with any sequence, as after an expiry. */
-    private void forgetIdlest() {
-        if (producers.size() - undecided.openCount() < MAX_IDLE_PRODUCERS) {
-            return;
-        }
-        List<ProducerState> idlest = producers.values().stream()
-                .filter(state -> !state.inTransaction())
-                .sorted(Comparator.comparingLong(ProducerState::lastTimestampMs))
-                .limit(MAX_IDLE_PRODUCERS / 4)
-                .toList();
-        idlest.forEach(state -> producers.remove(state.producerId()));
-        last = null;
-        log.warn(
-                "{} remembers {} producers and forgets the {} that were idle the longest",
-                partition,
-                producers.size() + idlest.size(),
-                idlest.size());
-    }
-
-    private void appendRecords(RecordBatch batch) {
-        ProducerState state = findOrAdd(batch.producerId());
+    private void appendRecords(RecordBatch batch) throws IOException {
+        ProducerState state = producers.findOrAdd(batch.producerId());
+        int bytesBefore = state.heapBytes();
         state.addBatch(
                 batch.producerEpoch(),
                 batch.lastSequence(),
                 batch.lastOffset(),
                 batch.lastOffsetDelta(),
                 batch.maxTimestampMs());
+        producers.addBytes((long) state.heapBytes() - bytesBefore);
         if (batch.isTransactional() && !state.inTransaction()) {
             state.beginTransaction(batch.baseOffset());
-            undecided.begin(batch.baseOffset(), state.producerId());
+            noteOpenTransaction(state);
         }
     }
 
-    private Optional<CompletedTransaction> endTransaction(RecordBatch batch, ControlRecord marker) {
-        ProducerState state = findOrAdd(batch.producerId());
+    private Optional<CompletedTransaction> endTransaction(RecordBatch batch, ControlRecord marker) throws IOException {
+        ProducerState state = producers.findOrAdd(batch.producerId());
         Optional<CompletedTransaction> completed = Optional.empty();
         if (state.inTransaction()) {
             completed = Optional.of(new CompletedTransaction(
@@ -143,6 +117,7 @@ public final class ProducerStateManager {
                     batch.baseOffset(),
                     marker.type() == ControlRecord.Type.ABORT));
             completed.ifPresent(undecided::end);
+            producers.openTransactions(undecided.openCount());
         }
         state.endTransaction(batch.producerEpoch(), marker.coordinatorEpoch(), batch.maxTimestampMs());
         return completed;
@@ -169,18 +144,47 @@ public final class ProducerStateManager {
 
     /** Whether a batch of this producer and epoch goes on with a transaction that is open here. */
     public boolean inTransaction(long producerId, short producerEpoch) {
-        ProducerState state = find(producerId);
+        ProducerState state = producers.findOnHeap(producerId);
         return state != null && state.inTransaction() && state.producerEpoch() == producerEpoch;
     }
 
     /** Whether anything is known of a producer. */
-    public boolean knows(long producerId) {
-        return find(producerId) != null;
+    public boolean knows(long producerId) throws IOException {
+        return producers.find(producerId) != null;
     }
 
-    /** Every producer that is known, in no order; a copy. */
+    /**
+     * The known producers, in no order; a copy. It includes all open transactions, but of the evicted producers only as many as fit
+     * this log's share of the heap.
+     */
     public List<ActiveProducer> activeProducers() {
-        return producers.values().stream().map(ProducerState::describe).toList();
+        List<ProducerState> states;
+        try {
+            states = producers.sample();
+        } catch (IOException failed) {
+            log.warn("{}: cannot list the producers that were evicted to disk: {}", partition, failed.toString());
+            states = producers.onHeap();
+        }
+        return states.stream().map(ProducerState::describe).toList();
+    }
+
+    /** No known producer has a higher ID; -1 if there is none. */
+    public long highestProducerId() {
+        return producers.highestId();
+    }
+
+    /** Moves idle producers to disk if the broker needs the heap. */
+    public void evictIfNeeded() {
+        producers.evictIfNeeded();
+    }
+
+    public boolean hasEvicted() {
+        return producers.hasSpilled();
+    }
+
+    /** Whether state could not be read back from disk. {@link #truncateAndReload} and a replay of the log restore it. */
+    public boolean needsReload() {
+        return loading || producers.isSpillLost();
     }
 
     /** Offset up to which (exclusive) batches have been taken in. */
@@ -194,27 +198,14 @@ public final class ProducerStateManager {
         endOffset = endOffsetExclusive;
     }
 
-    int producerCount() {
-        return producers.size();
-    }
-
     /** Where each producer wrote last. */
-    public Map<Long, LastWrite> lastWrites() {
-        Map<Long, LastWrite> lastWrites = new HashMap<>();
-        producers.forEach((producerId, state) ->
-                lastWrites.put(producerId, new LastWrite(state.lastOffset(), state.producerEpoch())));
-        return lastWrites;
+    public LastWrites lastWrites() {
+        return producers.lastWrites();
     }
 
     /** Forgets producers that have been idle too long; an open transaction keeps its producer. */
     public void expire(long nowMs) {
-        if (producers.values().removeIf(state -> isExpired(state, nowMs))) {
-            last = null;
-        }
-    }
-
-    private boolean isExpired(ProducerState state, long nowMs) {
-        return !state.inTransaction() && nowMs - state.lastTimestampMs() >= producerIdExpirationMs;
+        producers.expireUpTo(nowMs - producerIdExpirationMs);
     }
 
     /**
@@ -223,26 +214,35 @@ public final class ProducerStateManager {
      */
     public void truncateAndReload(long logStartOffset, long logEndOffset, long nowMs) throws IOException {
         snapshots.deleteOutside(logStartOffset, logEndOffset);
-        if (logEndOffset == endOffset && lastSnapshotOffset != NEVER) {
+        if (logEndOffset == endOffset && lastSnapshotOffset != NEVER && !needsReload()) {
             onLogStart(logStartOffset);
             return;
         }
         forgetProducers();
+        loading = true;
         loadNewestSnapshot(logStartOffset, nowMs);
+        loading = false;
     }
 
-    /** Takes over what another manager knows of the same log, which is more than the files say. */
+    /**
+     * Takes over what another manager knows of the same log, which is more than the files say. If it has evicted producers, this one
+     * must have loaded a current snapshot of them.
+     */
     public void takeOver(ProducerStateManager other) {
         Invariants.check(endOffset == other.endOffset, "end=%d other=%d", endOffset, other.endOffset);
-        forgetProducers();
-        producers.putAll(other.producers);
+        if (!other.hasEvicted()) {
+            producers.clear();
+        }
+        undecided.clear();
         undecided.addAll(other.undecided);
+        producers.openTransactions(undecided.openCount());
+        producers.putAll(other.producers);
     }
 
-    private void forgetProducers() {
+    /** Forgets all producers, which returns their heap and deletes the spill files. Snapshots stay. */
+    public void forgetProducers() {
         producers.clear();
         undecided.clear();
-        last = null;
     }
 
     /**
@@ -251,10 +251,11 @@ public final class ProducerStateManager {
      */
     private void forgetDeletedTransactions(long logStartOffset) {
         for (long producerId : undecided.openBefore(logStartOffset)) {
-            ProducerState state = find(producerId);
+            ProducerState state = producers.findOnHeap(producerId);
             if (state != null && state.lastOffset() < logStartOffset) {
                 undecided.forget(state.transactionFirstOffset());
                 state.forgetTransaction();
+                producers.openTransactions(undecided.openCount());
             }
         }
     }
@@ -265,16 +266,13 @@ public final class ProducerStateManager {
         for (OptionalLong newest = snapshots.newest(); newest.isPresent(); newest = snapshots.newest()) {
             long offset = newest.getAsLong();
             try {
-                for (ProducerState state : ProducerSnapshot.read(snapshots.file(offset))) {
-                    if (!isExpired(state, nowMs)) {
-                        restore(state);
-                    }
-                }
+                producers.load(snapshots.file(offset), nowMs - producerIdExpirationMs, this::noteOpenTransaction);
                 forgetDeletedTransactions(logStartOffset);
                 endOffset = offset;
                 lastSnapshotOffset = offset;
                 return;
-            } catch (CorruptRecordException damaged) {
+            } catch (ProducerSnapshot.Corrupt damaged) {
+                forgetProducers();
                 log.info(
                         "{}: taking producers from an older snapshot and the records, which loses nothing: {}",
                         partition,
@@ -284,17 +282,16 @@ public final class ProducerStateManager {
         }
     }
 
-    private void restore(ProducerState state) {
-        producers.put(state.producerId(), state);
-        if (state.inTransaction()) {
-            undecided.begin(state.transactionFirstOffset(), state.producerId());
-        }
+    private void noteOpenTransaction(ProducerState state) {
+        undecided.begin(state.transactionFirstOffset(), state.producerId());
+        producers.openTransactions(undecided.openCount());
     }
 
     /** Forgets everything and all snapshots; the log goes on at {@code offset}. */
     public void truncateFullyAndStartAt(long offset) throws IOException {
         forgetProducers();
         snapshots.deleteOutside(NEVER, NEVER);
+        loading = false;
         endOffset = offset;
         lastSnapshotOffset = offset;
     }
@@ -311,8 +308,8 @@ public final class ProducerStateManager {
 
     /** Writes a snapshot at {@link #endOffset} unless there is one. */
     public void takeSnapshot() throws IOException {
-        if (endOffset > lastSnapshotOffset) {
-            snapshots.write(endOffset, producers.values());
+        if (endOffset > lastSnapshotOffset && !loading) {
+            snapshots.write(endOffset, producers);
             lastSnapshotOffset = endOffset;
         }
     }

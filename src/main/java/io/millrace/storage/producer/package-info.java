@@ -1,5 +1,5 @@
 /**
- * What a log knows of its producers: sequence numbers, open transactions, and their snapshots on disk. May use common,
+ * What a log knows of its producers: sequence numbers, open transactions, and their snapshots on disk. May use common, common.memory,
  * record and storage.file.
  */
 @NullMarked

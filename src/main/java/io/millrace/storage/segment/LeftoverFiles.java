@@ -38,7 +38,7 @@ public final class LeftoverFiles {
         List<Path> swaps = new ArrayList<>();
         for (Path file : files()) {
             String name = name(file);
-            if (name.endsWith(LogFiles.DELETED)) {
+            if (name.endsWith(LogFiles.DELETED) || name.startsWith(LogFiles.PRODUCER_SPILL)) {
                 remove(file);
             } else if (name.endsWith(LogFiles.CLEANED)) {
                 firstCleaned = Math.min(firstCleaned, offset(file).orElse(Long.MAX_VALUE));

@@ -6,6 +6,8 @@ import io.millrace.common.EpochEnd;
 import io.millrace.common.Outcome;
 import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
+import io.millrace.common.memory.HeapBudget;
+import io.millrace.common.memory.HeapUse;
 import io.millrace.config.BrokerConfig;
 import io.millrace.config.TopicConfig;
 import io.millrace.record.RecordBatchBuilder;
@@ -23,6 +25,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -181,6 +184,29 @@ class LogMovesTest {
         assertThat(log.append(producerBatch(0), 4, AppendOrigin.CLIENT)).isInstanceOf(AppendOutcome.Duplicate.class);
     }
 
+    @Test
+    void aMovedLogKnowsTheProducersThatWereEvictedToDisk() throws IOException {
+        manager.close();
+        manager = LogManager.open(
+                BrokerConfig.defaults().with("log.dirs", home.resolve("a") + "," + home.resolve("b")),
+                topic -> config,
+                clock,
+                new HeapBudget(1 << 30, Map.of(HeapUse.PRODUCERS, 8_192L)),
+                Optional.empty());
+        log = manager.log(PARTITION).orElseThrow();
+        for (int producerId = 0; producerId < 300; producerId++) {
+            assertThat(log.append(producerBatch(producerId, 0), 4, AppendOrigin.CLIENT))
+                    .isInstanceOf(AppendOutcome.Appended.class);
+        }
+
+        move(target());
+
+        for (int producerId = 0; producerId < 300; producerId++) {
+            assertThat(log.append(producerBatch(producerId, 0), 4, AppendOrigin.CLIENT))
+                    .isInstanceOf(AppendOutcome.Duplicate.class);
+        }
+    }
+
     private void moveAgainAndCrash() throws IOException {
         Path copy = home.resolve("crashed");
         move(target());
@@ -193,9 +219,13 @@ class LogMovesTest {
     }
 
     private ByteBuffer producerBatch(int sequence) {
+        return producerBatch(77, sequence);
+    }
+
+    private ByteBuffer producerBatch(long producerId, int sequence) {
         ByteBuffer built = RecordBatchBuilder.plain()
                 .baseOffset(0)
-                .producer(77, (short) 0, sequence)
+                .producer(producerId, (short) 0, sequence)
                 .append(clock.nowMs(), LogFixture.bytes("k"), LogFixture.bytes("v"))
                 .build();
         return LogFixture.direct(built);

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.common.Refusal;
 import io.millrace.common.TopicPartition;
+import io.millrace.common.memory.HeapBudget;
+import io.millrace.common.memory.HeapUse;
 import io.millrace.record.ControlRecord;
 import io.millrace.record.RecordBatch;
 import io.millrace.record.RecordBatchBuilder;
@@ -25,6 +27,8 @@ class ProducerStateManagerTest {
     private static final int EXPIRATION_MS = 1_000;
     private static final long PRODUCER = 42;
 
+    private final ProducerMemory memory =
+            new ProducerMemory(HeapBudget.ofThisJvm().account(HeapUse.PRODUCERS));
     private final Path directory;
 
     private ProducerStateManager states;
@@ -32,7 +36,7 @@ class ProducerStateManagerTest {
 
     ProducerStateManagerTest(@TempDir Path directory) {
         this.directory = directory;
-        this.states = new ProducerStateManager(PARTITION, directory, EXPIRATION_MS);
+        this.states = new ProducerStateManager(PARTITION, directory, EXPIRATION_MS, memory);
     }
 
     @Test
@@ -144,7 +148,7 @@ class ProducerStateManagerTest {
 
         states.expire(500 + EXPIRATION_MS);
 
-        assertThat(states.producerCount()).isEqualTo(1);
+        assertThat(states.activeProducers()).hasSize(1);
         assertThat(states.firstUndecidedOffset()).hasValue(1);
     }
 
@@ -170,7 +174,7 @@ class ProducerStateManagerTest {
         append(0, 1, 5);
         appendTransactional(PRODUCER + 1, 0);
         states.takeSnapshot();
-        states = new ProducerStateManager(PARTITION, directory, EXPIRATION_MS);
+        states = new ProducerStateManager(PARTITION, directory, EXPIRATION_MS, memory);
 
         states.truncateAndReload(6, 7, 500);
 
@@ -212,7 +216,7 @@ class ProducerStateManagerTest {
         }
         appendTransactional(PRODUCER + 1, 7);
         states.takeSnapshot();
-        states = new ProducerStateManager(PARTITION, directory, EXPIRATION_MS);
+        states = new ProducerStateManager(PARTITION, directory, EXPIRATION_MS, memory);
 
         states.truncateAndReload(0, 61, 500);
 
@@ -225,7 +229,7 @@ class ProducerStateManagerTest {
 
     private void restoreWith(byte[] newest) throws IOException {
         Files.write(ProducerSnapshot.file(directory, 21), newest);
-        states = new ProducerStateManager(PARTITION, directory, EXPIRATION_MS);
+        states = new ProducerStateManager(PARTITION, directory, EXPIRATION_MS, memory);
         states.truncateAndReload(0, 30, 500);
     }
 
