@@ -8,20 +8,23 @@ COPY src/main src/main
 RUN mvn -q -B -ntp -DskipTests -Dmaven.test.skip=true -Dquick package
 
 FROM eclipse-temurin:17-jre
-RUN useradd --system --uid 10001 --no-create-home millrace \
+RUN apt-get update && apt-get install -y --no-install-recommends curl && rm -rf /var/lib/apt/lists/* \
+    && useradd --system --uid 10001 --no-create-home millrace \
     && install -d -o millrace -g millrace /var/lib/millrace
-COPY --from=build /build/target/millrace.jar /opt/millrace/millrace.jar
+COPY --from=build /build/target/millrace.jar /opt/millrace/lib/millrace.jar
+COPY bin/millrace bin/share-classes docker/healthcheck /opt/millrace/bin/
+RUN ln -s lib/millrace.jar /opt/millrace/millrace.jar
 USER millrace
 WORKDIR /var/lib/millrace
 # Clients are told the address of the container that they reached. Behind a mapped port they need another one: set
 # MILLRACE_ADVERTISED_LISTENERS, as compose.yaml does.
 ENV MILLRACE_LISTENERS=PLAINTEXT://0.0.0.0:9092 \
     MILLRACE_LOG_DIRS=/var/lib/millrace \
-    JAVA_TOOL_OPTIONS="-Xms64m -Xmx256m -XX:MaxDirectMemorySize=128m -XX:+UseSerialGC"
+    MILLRACE_EXTRA_JAVA_OPTS=-XX:+TieredCompilation
 VOLUME /var/lib/millrace
 EXPOSE 9092
 STOPSIGNAL SIGTERM
-HEALTHCHECK --interval=10s --timeout=5s --start-period=5s --retries=3 \
-    CMD ["bash", "-c", "exec 3<>/dev/tcp/127.0.0.1/9092"]
-ENTRYPOINT ["java", "-jar", "/opt/millrace/millrace.jar"]
+HEALTHCHECK --interval=10s --timeout=5s --start-period=5s --retries=3 CMD ["/opt/millrace/bin/healthcheck"]
+# The script sizes the heap and direct memory from the container's memory limit.
+ENTRYPOINT ["/opt/millrace/bin/millrace"]
 CMD ["start"]

@@ -64,10 +64,10 @@ class DebianPackageIT {
         }
     }
 
-    /** The unit's {@code MILLRACE_JAVA_OPTS=…}. */
+    /** The unit's {@code MILLRACE_EXTRA_JAVA_OPTS=…}. */
     private static String javaOptions(DebianRoot debian) throws Exception {
         return Files.readAllLines(debian.path(UNIT)).stream()
-                .filter(line -> line.startsWith("Environment=\"MILLRACE_JAVA_OPTS="))
+                .filter(line -> line.startsWith("Environment=\"MILLRACE_EXTRA_JAVA_OPTS="))
                 .map(line -> line.substring(line.indexOf('"') + 1, line.lastIndexOf('"')))
                 .findFirst()
                 .orElseThrow();

@@ -10,11 +10,14 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code bin/millrace} with a Java that only says how it was called, and writes the archives that it is asked for. */
 class StartScriptIT {
@@ -28,15 +31,8 @@ class StartScriptIT {
 
     @Test
     void usesTheArchiveOfTheJarThatIsThere(@TempDir Path home) throws Exception {
-        Files.createDirectories(home.resolve("java/bin"));
-        Files.writeString(home.resolve("java/release"), "IMPLEMENTOR=\"x\"\nJAVA_VERSION=\"17.0.1\"\n");
-        program(home.resolve("java/bin/java"), JAVA);
-        Files.createDirectories(home.resolve("bin"));
-        for (String script : List.of("millrace", "share-classes")) {
-            program(home.resolve("bin").resolve(script), Files.readString(Path.of("bin", script)));
-        }
-        Path lib = Files.createDirectories(home.resolve("lib"));
-        Path jar = Files.writeString(lib.resolve("millrace.jar"), "classes");
+        Path jar = install(home);
+        Path lib = home.resolve("lib");
 
         assertThat(run(home, "start")).doesNotContain("SharedArchiveFile").endsWith("-jar " + jar + " start");
         Await.until("the archive for the next start", () -> archives(lib).size() == 1);
@@ -46,6 +42,53 @@ class StartScriptIT {
         // Built again from the same sources: the JVM would refuse the archive.
         Files.setLastModifiedTime(jar, FileTime.from(Instant.now().plusSeconds(60)));
         assertThat(run(home, "version")).doesNotContain("SharedArchiveFile");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            start       | max        |                                     | -Xmx1024m -XX:MaxDirectMemorySize=512m -XX:+UseSerialGC | G1
+            start       | 2147483648 |                                     | -Xmx512m -XX:MaxDirectMemorySize=256m                   | G1
+            start       | 805306368  |                                     | -Xmx256m -XX:MaxDirectMemorySize=128m                   | G1
+            start       | 419430400  |                                     | -Xmx160m -XX:MaxDirectMemorySize=80m                    | G1
+            start --dev | max        |                                     | -Xmx256m -XX:MaxDirectMemorySize=128m                   | G1
+            version     | max        |                                     | -Xmx256m -XX:MaxDirectMemorySize=128m                   | G1
+            start       | max        | MILLRACE_HEAP=6G                    | -Xmx6144m -XX:MaxDirectMemorySize=3072m -XX:+UseG1GC    | Serial
+            start       | max        | MILLRACE_JAVA_OPTS=-Xmx300m         | -Xmx300m -jar                                           | Serial
+            start       | max        | JAVA_TOOL_OPTIONS=-Xmx300m          | -XX:+UseSerialGC                                        | -Xm
+            start       | max        | MILLRACE_EXTRA_JAVA_OPTS=-XX:+UseZGC | -Xmx1024m                                              | Serial
+            """)
+    void sizesTheJvmFromTheMachineAndTheCgroupUnlessToldOtherwise(
+            String command, String cgroupLimit, String variable, String expected, String absent, @TempDir Path home)
+            throws Exception {
+        install(home);
+        Files.createDirectories(home.resolve("proc/self"));
+        Files.writeString(home.resolve("proc/meminfo"), "MemTotal:  4194304 kB\nMemFree:  1024 kB\n");
+        Files.writeString(home.resolve("proc/self/cgroup"), "0::/pod/broker\n");
+        Files.writeString(
+                Files.createDirectories(home.resolve("sys/fs/cgroup/pod")).resolve("memory.max"), cgroupLimit + "\n");
+        Map<String, String> environment = new HashMap<>(Map.of("MILLRACE_SYSTEM_ROOT", home.toString()));
+        if (variable != null) {
+            environment.put(
+                    variable.substring(0, variable.indexOf('=')), variable.substring(variable.indexOf('=') + 1));
+        }
+        Files.delete(home.resolve("bin/share-classes"));
+
+        String called = run(home, command, environment);
+
+        assertThat(called).contains(expected).doesNotContain(" " + absent).doesNotContain("+Use" + absent);
+    }
+
+    /** Returns the jar. */
+    private static Path install(Path home) throws IOException {
+        Files.createDirectories(home.resolve("java/bin"));
+        Files.writeString(home.resolve("java/release"), "IMPLEMENTOR=\"x\"\nJAVA_VERSION=\"17.0.1\"\n");
+        program(home.resolve("java/bin/java"), JAVA);
+        Files.createDirectories(home.resolve("bin"));
+        for (String script : List.of("millrace", "share-classes")) {
+            program(home.resolve("bin").resolve(script), Files.readString(Path.of("bin", script)));
+        }
+        Path lib = Files.createDirectories(home.resolve("lib"));
+        return Files.writeString(lib.resolve("millrace.jar"), "classes");
     }
 
     private static void program(Path file, String text) throws IOException {
@@ -60,10 +103,14 @@ class StartScriptIT {
     }
 
     private static String run(Path home, String command) throws Exception {
-        Map<String, String> environment =
-                Map.of("JAVA_HOME", home.resolve("java").toString());
-        try (ChildProcess script = ChildProcess.start(
-                "millrace", List.of(home.resolve("bin/millrace").toString(), command), home, environment)) {
+        return run(home, command, Map.of());
+    }
+
+    private static String run(Path home, String command, Map<String, String> variables) throws Exception {
+        Map<String, String> environment = new HashMap<>(variables);
+        environment.put("JAVA_HOME", home.resolve("java").toString());
+        List<String> words = List.of((home.resolve("bin/millrace") + " " + command).split(" "));
+        try (ChildProcess script = ChildProcess.start("millrace", words, home, environment)) {
             assertThat(script.awaitExit(Await.PATIENCE)).as(script.story()).isZero();
             return script.stdout().strip();
         }
