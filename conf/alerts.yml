@@ -111,6 +111,17 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: Node {{ $labels.instance }} cannot use the object store, so its disks fill up and old records cannot be read; /admin/alerts says why.
+      - alert: HeapNearlyFull
+        expr: millrace_heap_live_bytes > 0.8 * millrace_heap_capacity_bytes
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: Broker {{ $labels.instance }} is running out of heap. millrace_heap_used_bytes shows what fills it. Delete what is unused, or raise MILLRACE_HEAP.
+      - alert: HeapLimitReached
+        expr: increase(millrace_heap_rejections_total[5m]) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: Broker {{ $labels.instance }} rejects requests at heap.{{ $labels.use }}.max.bytes. Delete what is unused, raise the limit, or raise MILLRACE_HEAP.
       - alert: NodeIsNotWell
         expr: min by (instance, check) (millrace_health) < 1
         for: 2m

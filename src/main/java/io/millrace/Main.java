@@ -6,6 +6,7 @@ import io.millrace.cli.start.RunningNode;
 import io.millrace.cli.start.StartRequest;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
+import io.millrace.cli.terminal.ExitCode;
 import io.millrace.cli.terminal.TypedArguments;
 import io.millrace.cluster.hazelcast.ReceivedObjects;
 import io.millrace.common.FileReasons;
@@ -43,7 +44,7 @@ public final class Main {
         SocketMemory.share(); // before any socket is there
         MisspeltVariables.remark(System.getenv()).ifPresent(Console.system()::note);
         try {
-            return MillraceBroker.start(config(request), SystemClock.INSTANCE);
+            return MillraceBroker.start(config(request), SystemClock.INSTANCE, Main::halt);
         } catch (ConfigException misconfigured) {
             throw CommandFailure.usage(
                     String.valueOf(misconfigured.getMessage()).lines().toList());
@@ -51,6 +52,15 @@ public final class Main {
             throw CommandFailure.failed(String.valueOf(refused.getMessage()), refused);
         } catch (IOException refused) {
             throw CommandFailure.failed(Quoted.ended(FileReasons.of(refused)), refused);
+        }
+    }
+
+    /** Without a clean stop, which needs heap. The next start recovers as after a crash. */
+    private static void halt(String reason) {
+        try {
+            Console.system().note(reason);
+        } finally {
+            Runtime.getRuntime().halt(ExitCode.FAILED);
         }
     }
 
@@ -65,9 +75,13 @@ public final class Main {
         }
     }
 
-    /** File, then environment, then profile, then command line: each stronger than the one before. */
+    /** Machine size, then file, then environment, then profile, then command line: each stronger than the one before. */
     private static BrokerConfig config(StartRequest request) throws ConfigException, IOException {
         ConfigSources sources = new ConfigSources();
+        if (!request.dev()) {
+            Runtime jvm = Runtime.getRuntime();
+            sources.machineProfile(jvm.availableProcessors(), jvm.maxMemory());
+        }
         Optional<Path> file = request.configFile();
         if (file.isPresent()) {
             sources.file(file.get());

@@ -28,6 +28,7 @@ import java.util.stream.Stream;
 public final class ConfigSources {
     static final String ENVIRONMENT_PREFIX = "MILLRACE_";
     private static final String IN_FILE = ".file";
+    private static final long HEAP_BYTES_PER_CPU = 80L << 20;
 
     private final Map<String, Assignment> assignments = new LinkedHashMap<>();
 
@@ -97,6 +98,24 @@ public final class ConfigSources {
     static String variable(String name) {
         return ENVIRONMENT_PREFIX
                 + name.toUpperCase(Locale.ROOT).replace('.', '_').replace('-', '_');
+    }
+
+    /** Raises thread counts above their defaults on a machine with enough CPUs. A small heap keeps a broker small on any machine. */
+    public ConfigSources machineProfile(int cpus, long heapBytes) {
+        int usable = (int) Math.min(cpus, heapBytes / HEAP_BYTES_PER_CPU);
+        scale("num.network.threads", Math.min(16, usable / 2));
+        scale("partition.instances", Math.min(8, usable / 4));
+        scale("num.recovery.threads.per.data.dir", Math.min(8, usable / 2));
+        scale("http.instances", Math.min(4, usable / 4));
+        scale("group.coordinator.threads", Math.min(4, usable / 4));
+        scale("log.cleaner.threads", Math.min(4, usable / 8));
+        return this;
+    }
+
+    private void scale(String name, int threads) {
+        if (threads > BrokerConfig.defaults().values().integer(name)) {
+            assignments.put(name, new Assignment(Integer.toString(threads), "the number of CPUs"));
+        }
     }
 
     /** Adds the profile for a developer's own machine: topics appear when they are first used. */

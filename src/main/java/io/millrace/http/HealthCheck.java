@@ -7,6 +7,13 @@ package io.millrace.http;
  * @param told what may be told of the detail to everybody, also where people have to log in
  */
 public record HealthCheck(String name, boolean good, String detail, String told) {
+    /** Present while the heap is filling up. */
+    public static final String HEAP = "heap";
+    /** Present while a kind of client state is at or near its heap limit. */
+    public static final String HEAP_LIMIT = "heap limit";
+    /** Present while the JVM is stuck in garbage collection: the only check that also fails liveness. */
+    public static final String GARBAGE_COLLECTION = "garbage collection";
+
     public HealthCheck(String name, boolean good, String detail) {
         this(name, good, detail, detail);
     }

@@ -17,6 +17,7 @@ import io.millrace.http.server.HttpUsers;
 import io.millrace.http.server.HttpVerticle;
 import io.millrace.metrics.FigureSource;
 import io.millrace.net.TlsPort;
+import io.millrace.node.memory.HeapReport;
 import io.millrace.node.port.OpenPorts;
 import io.millrace.node.port.PortSecurity;
 import io.millrace.security.login.KnownUsers;
@@ -49,6 +50,7 @@ final class HttpApi {
     private final RandomGenerator random;
     private final HttpConfig http;
     private final PortSecurity security;
+    private final HeapReport heapReport;
     private final Optional<HttpTls> tls;
     private final HttpGate gate = new HttpGate();
     private final HttpMemory memory;
@@ -56,12 +58,14 @@ final class HttpApi {
     private final Optional<HttpVerticle> registry;
     private List<Future<String>> listening = List.of();
 
-    HttpApi(BrokerConfig config, PortSecurity security, Clock clock, RandomGenerator random) throws IOException {
+    HttpApi(BrokerConfig config, PortSecurity security, HeapReport heapReport, Clock clock, RandomGenerator random)
+            throws IOException {
         this.random = random;
         this.config = config;
         this.clock = clock;
         this.http = config.http();
         this.security = security;
+        this.heapReport = heapReport;
         this.tls = security.ofHttp(this::renew);
         this.memory = new HttpMemory(http.maxBufferedBytes());
         this.registry = http.ofRegistry().map(port -> new HttpVerticle(port, tls, gate, memory));
@@ -127,13 +131,15 @@ final class HttpApi {
             Telemetry telemetry,
             List<FigureSource> figures) {
         Future.all(listening).await();
+        List<FigureSource> sources = new ArrayList<>(figures);
+        sources.add(heapReport);
         List<HealthCheck> openPorts = OpenPorts.checks(config); // Once: it may have to ask for the addresses of names.
         Supplier<List<HealthCheck>> health = () -> health(base, services, openPorts);
         RouteTable routes = new HttpRoutes(config, clock, random, memory, services, insight)
                 .table(
                         base.vertx(),
                         Peers.of(base, config.nodeId()),
-                        metrics(base.vertx(), telemetry, figures, health),
+                        metrics(base.vertx(), telemetry, sources, health),
                         health,
                         gate::isOpen);
         UserService accounts = new UserService(services.metadata(), services.cluster());
@@ -201,6 +207,7 @@ final class HttpApi {
         boolean active = own != null && own.active();
         checks.add(new HealthCheck(
                 "registration", active, "this node is " + (own == null ? "not registered" : own.state())));
+        checks.addAll(heapReport.checks());
         checks.addAll(openPorts);
         checks.addAll(security.checks());
         return checks;

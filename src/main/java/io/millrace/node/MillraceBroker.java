@@ -18,6 +18,7 @@ import io.millrace.net.GuardedTransport;
 import io.millrace.net.KafkaEndpoint;
 import io.millrace.node.address.AddressSearch;
 import io.millrace.node.address.ClusterAddress;
+import io.millrace.node.memory.HeapMonitor;
 import io.millrace.node.port.OpenPorts;
 import io.millrace.node.port.PortSecurity;
 import io.millrace.partition.housekeeping.Housekeeping;
@@ -34,6 +35,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,6 +46,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class MillraceBroker implements RunningNode {
     private static final Logger log = LoggerFactory.getLogger(MillraceBroker.class);
+    private static final Consumer<String> SHARED_PROCESS = log::error;
 
     private final BrokerConfig config;
     private final Clock clock;
@@ -54,51 +57,66 @@ public final class MillraceBroker implements RunningNode {
     private final Promise<String> restartWanted = Promise.promise();
     private final Telemetry telemetry = new Telemetry();
     private final HeapBudget heap;
+    private final HeapMonitor heapMonitor;
     private final AuditTrail trail;
     private final PortSecurity security;
     private final HttpApi http;
 
-    private MillraceBroker(BrokerConfig config, Clock clock) throws IOException {
+    private MillraceBroker(BrokerConfig config, Clock clock, Consumer<String> exit) throws IOException {
         this.config = config;
         this.clock = clock;
         this.heap = new HeapBudget(Runtime.getRuntime().maxMemory(), config.heapLimits());
+        this.heapMonitor = new HeapMonitor(heap, config.logDirs().get(0), clock, exit);
         this.trail = new AuditTrail(config.audit(), config.nodeId(), BuildVersion.text(), clock);
         this.security = new PortSecurity(config, clock);
-        this.http = new HttpApi(config, security, clock, random);
+        this.http = new HttpApi(config, security, heapMonitor.report(), clock, random);
+    }
+
+    /** Starts a node in a process that it shares with other work, and that it therefore never ends. */
+    public static MillraceBroker start(BrokerConfig config, Clock clock) throws IOException {
+        return start(config, clock, SHARED_PROCESS);
     }
 
     /**
      * Starts a node, alone or as one of several as its config says, and returns when clients can use it.
      *
+     * @param exit ends the process at once with this message; called when the heap is exhausted
      * @throws IOException with a sentence for a person: directories that cannot be used, no way to the other nodes
      * @throws io.millrace.common.ListenException with a sentence for a person: a port in use
      */
-    public static MillraceBroker start(BrokerConfig config, Clock clock) throws IOException {
+    public static MillraceBroker start(BrokerConfig config, Clock clock, Consumer<String> exit) throws IOException {
         LogSettings.apply(config.logsJson() ? LogFormat.JSON : LogFormat.TEXT);
         config.withoutEffect().ifPresent(log::warn);
         config.trailingComments().ifPresent(log::warn);
         OpenPorts.warning(config).ifPresent(log::warn);
         boolean alone = config.cluster().isStandalone();
-        return alone ? start(config, clock, MillraceBroker::alone) : start(config, clock, MillraceBroker::join);
+        return start(config, clock, exit, alone ? MillraceBroker::alone : MillraceBroker::join);
     }
 
     /** Starts one of several nodes over a way to the others that is open already. */
     static MillraceBroker start(BrokerConfig config, Clock clock, ClusterLink link) throws IOException {
-        return start(config, clock, broker -> {
+        return start(config, clock, SHARED_PROCESS, broker -> {
             broker.listenForHttp(link.vertx());
             ClusterAddress own = ClusterAddress.of(InetAddress.getLoopbackAddress(), 0);
             return new ClusterStart(config, clock, broker.random, broker.heap, link).found(own, broker.steps);
         });
     }
 
-    private static MillraceBroker start(BrokerConfig config, Clock clock, Groundwork groundwork) throws IOException {
+    private static MillraceBroker start(BrokerConfig config, Clock clock, Consumer<String> exit, Groundwork groundwork)
+            throws IOException {
         while (true) {
-            MillraceBroker broker = new MillraceBroker(config, clock);
+            MillraceBroker broker = new MillraceBroker(config, clock, exit);
+            broker.heapMonitor.start();
+            broker.steps.done("the heap monitor", broker.heapMonitor::close);
             broker.steps.done("the figures", broker.telemetry::close);
             try {
                 broker.start(groundwork.lay(broker));
                 return broker;
+            } catch (OutOfMemoryError failed) {
+                broker.heapMonitor.exitIfOutOfHeap(failed);
+                throw failed;
             } catch (IOException | RuntimeException failed) {
+                broker.heapMonitor.exitIfOutOfHeap(failed);
                 boolean isLost = broker.restartWanted.future().isComplete()
                         || failed instanceof UndecidedCommit
                         || HazelcastNode.isRegrouping(failed);

@@ -117,7 +117,7 @@ public final class AlertDelivery {
             return;
         }
         looking = true;
-        board.standing().onComplete(found -> {
+        Future.succeededFuture().compose(begin -> board.standing()).onComplete(found -> {
             looking = false;
             if (found.succeeded()) {
                 Map<String, JsonObject> standing = new HashMap<>();

@@ -42,6 +42,9 @@ public final class NodeFindings {
     /** What does not make a node unwell, and whoever runs it should know of, by the names that health has for it. */
     private static final Map<String, String> NOTICES =
             Map.of("login", "open_to_clients", "cluster", "open_to_nodes", "issuer", "issuer_trouble");
+    /** Health checks that pass but raise a warning, and the name of the alert. */
+    private static final Map<String, String> WARNINGS =
+            Map.of(HealthCheck.HEAP, "heap_nearly_full", HealthCheck.HEAP_LIMIT, "heap_limit_reached");
 
     private final GroupInsight groups;
     private final MirrorFindings mirrors;
@@ -105,6 +108,13 @@ public final class NodeFindings {
                             .put("table", finding.table())));
             for (int index = 0; index < directories.size(); index++) {
                 ofDisk(directories.get(index), index).ifPresent(found::add);
+            }
+            for (HealthCheck check : health.get()) {
+                String kind = WARNINGS.get(check.name());
+                if (kind != null) {
+                    found.add(Alerts.of(
+                            kind, Alerts.WARNING, "Broker " + nodeId + " is " + Quoted.ended(check.detail())));
+                }
             }
             List<JsonObject> unwell = ofHealth();
             storeTrouble.apply(0).forEach((name, sentence) -> unwell.add(Alerts.of(name, Alerts.CRITICAL, sentence)));

@@ -36,9 +36,14 @@ final class HealthRoutes {
         router.route(path).method(HttpMethod.GET).method(HttpMethod.HEAD).handler(handler);
     }
 
-    /** Whoever reads this answer has been answered by an event loop, and that is all that living means. */
+    /** A broker is live if an event loop responds and the JVM is not stuck in garbage collection. */
     private void live(RoutingContext context) {
-        send(context, 200, new JsonObject().put("status", "live").put("reasons", reasons(gate.health())));
+        List<HealthCheck> checks = gate.health();
+        boolean live = checks.stream().noneMatch(check -> check.name().equals(HealthCheck.GARBAGE_COLLECTION));
+        send(
+                context,
+                live ? 200 : NOT_READY,
+                new JsonObject().put("status", live ? "live" : "not live").put("reasons", reasons(checks)));
     }
 
     private void ready(RoutingContext context) {

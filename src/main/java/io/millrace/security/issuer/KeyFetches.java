@@ -92,7 +92,9 @@ final class KeyFetches {
     private void fetch() {
         underWay = true;
         plan.began(clock.nowNanos());
-        read().compose(text -> home.executeBlocking(() -> KeySet.parse(text), false))
+        Future.succeededFuture()
+                .compose(begin -> read())
+                .compose(text -> home.executeBlocking(() -> KeySet.parse(text), false))
                 .onComplete(this::settle, this::fail);
     }
 
