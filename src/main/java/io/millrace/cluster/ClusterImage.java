@@ -1,5 +1,6 @@
 package io.millrace.cluster;
 
+import io.millrace.common.PersistentMap;
 import io.millrace.common.TopicId;
 import io.millrace.security.access.Access;
 import java.util.List;

@@ -23,6 +23,7 @@ import io.millrace.cluster.MetadataChange.TopicCreated;
 import io.millrace.cluster.MetadataChange.TopicDeleted;
 import io.millrace.cluster.MetadataChange.TopicShelved;
 import io.millrace.cluster.MetadataChange.UserChanged;
+import io.millrace.common.PersistentMap;
 import io.millrace.common.Secret;
 import io.millrace.common.TopicId;
 import io.millrace.quota.ClientQuotas;

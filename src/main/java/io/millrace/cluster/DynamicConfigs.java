@@ -1,6 +1,6 @@
 package io.millrace.cluster;
 
-import java.util.HashMap;
+import io.millrace.common.PersistentMap;
 import java.util.Map;
 
 /**
@@ -19,9 +19,9 @@ public record DynamicConfigs(
     public static final DynamicConfigs NONE = new DynamicConfigs(Map.of(), Map.of(), Map.of());
 
     public DynamicConfigs {
-        brokers = Map.copyOf(brokers);
-        groups = Map.copyOf(groups);
-        clientMetrics = Map.copyOf(clientMetrics);
+        brokers = PersistentMap.copyOf(brokers);
+        groups = PersistentMap.copyOf(groups);
+        clientMetrics = PersistentMap.copyOf(clientMetrics);
     }
 
     /** Without the values: there may be passwords among them. */
@@ -45,12 +45,7 @@ public record DynamicConfigs(
 
     private static <K> Map<K, Map<String, String>> with(
             Map<K, Map<String, String>> before, K owner, Map<String, String> overrides) {
-        Map<K, Map<String, String>> after = new HashMap<>(before);
-        if (overrides.isEmpty()) {
-            after.remove(owner);
-        } else {
-            after.put(owner, overrides);
-        }
-        return after;
+        var all = PersistentMap.copyOf(before);
+        return overrides.isEmpty() ? all.without(owner) : all.with(owner, overrides);
     }
 }

@@ -6,6 +6,8 @@ import io.millrace.cluster.controller.ControllerTasks;
 import io.millrace.cluster.runtime.ClusterDuties;
 import io.millrace.cluster.runtime.ControllerVerticle;
 import io.millrace.cluster.runtime.ImageListener;
+import io.millrace.cluster.runtime.MetadataLimits;
+import io.millrace.common.memory.HeapUse;
 import io.millrace.config.BrokerConfig;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.ThreadingModel;
@@ -24,6 +26,7 @@ final class NodeMetadata {
     NodeMetadata(NodeBasis node) {
         this.node = node;
         this.controller = controller(node);
+        controller.enforce(new MetadataLimits(node.heap().account(HeapUse.METADATA)));
         this.decisions = new Controller(node.config(), node.random(), node.heap());
     }
 

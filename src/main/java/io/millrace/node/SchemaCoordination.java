@@ -2,6 +2,7 @@ package io.millrace.node;
 
 import io.millrace.cluster.ClusterView;
 import io.millrace.cluster.runtime.ImageListener;
+import io.millrace.common.memory.HeapUse;
 import io.millrace.config.GroupConfig.InternalTopic;
 import io.millrace.coordinator.runtime.CoordinatorHosting;
 import io.millrace.coordinator.runtime.CoordinatorKind;
@@ -33,7 +34,7 @@ final class SchemaCoordination {
         this.cluster = cluster;
         CoordinatorKind<SchemaEvent> kind = new CoordinatorKind<>(
                 SchemaLog.TOPIC,
-                SchemaRegistry::new,
+                () -> new SchemaRegistry(node.heap().account(HeapUse.SCHEMAS)),
                 new SchemaEventCodec(),
                 Effects.NONE,
                 COMMIT_TIMEOUT_MS,
@@ -62,6 +63,13 @@ final class SchemaCoordination {
         InternalTopic groups = node.config().groups().offsetsTopic();
         InternalTopic wanted =
                 new InternalTopic(1, groups.replicationFactor(), groups.segmentBytes(), groups.minInSyncReplicas());
-        return new Schemas(node.vertx(), node.clock(), log, hosting.directory(), topics, wanted);
+        return new Schemas(
+                node.vertx(),
+                node.clock(),
+                log,
+                hosting.directory(),
+                topics,
+                wanted,
+                node.heap().account(HeapUse.SCHEMAS));
     }
 }

@@ -1,6 +1,6 @@
 package io.millrace.quota;
 
-import java.util.HashMap;
+import io.millrace.common.PersistentMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,7 +14,7 @@ public record ClientQuotas(Map<QuotaEntity, Map<QuotaKind, Double>> limits) {
     public static final ClientQuotas NONE = new ClientQuotas(Map.of());
 
     public ClientQuotas {
-        limits = Map.copyOf(limits);
+        limits = PersistentMap.copyOf(limits);
     }
 
     /**
@@ -39,13 +39,8 @@ public record ClientQuotas(Map<QuotaEntity, Map<QuotaKind, Double>> limits) {
 
     /** The quotas once these are the limits of an entity; there may be none. */
     public ClientQuotas with(QuotaEntity entity, Map<QuotaKind, Double> changed) {
-        Map<QuotaEntity, Map<QuotaKind, Double>> all = new HashMap<>(limits);
-        if (changed.isEmpty()) {
-            all.remove(entity);
-        } else {
-            all.put(entity, Map.copyOf(changed));
-        }
-        return new ClientQuotas(all);
+        var all = PersistentMap.copyOf(limits);
+        return new ClientQuotas(changed.isEmpty() ? all.without(entity) : all.with(entity, Map.copyOf(changed)));
     }
 
     /** The limit of a kind that holds for a client: the one that is set most closely for it. */

@@ -7,6 +7,9 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
@@ -54,8 +57,16 @@ final class Admissions {
         return accepted.contains(index);
     }
 
-    int acceptedCount() {
-        return accepted.size();
+    /** Checks that the names found are exactly those of the accepted members. */
+    void assertAccepted(Stream<String> found, IntFunction<String> name) {
+        Set<String> names = found.collect(Collectors.toSet());
+        assertThat(accepted.stream()
+                        .map(name::apply)
+                        .filter(each -> !names.contains(each))
+                        .limit(10))
+                .as("lost")
+                .isEmpty();
+        assertThat(names.size()).as("accepted and found").isEqualTo(accepted.size());
     }
 
     /** Checks that at least {@code floor} were accepted, and describes the outcome. */

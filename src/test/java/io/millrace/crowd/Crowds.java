@@ -30,6 +30,10 @@ final class Crowds {
         crowds.put("busy-partitions", longForm ? new BusyPartitions(5_000, 20) : new BusyPartitions(500, 5));
         crowds.put("topics", longForm ? new ManyTopics(100_000, 5_000, 1) : new ManyTopics(100, 100, 1));
         crowds.put("partitions", longForm ? new ManyTopics(1_000, 50, 100) : new ManyTopics(2, 2, 100));
+        crowds.put("acls", longForm ? new ManyAcls(1_000_000, 80_000) : new ManyAcls(5_000, 5_000));
+        crowds.put("quotas", longForm ? new ManyQuotas(1_000_000, 50_000) : new ManyQuotas(2_000, 2_000));
+        crowds.put("group-configs", longForm ? new GroupConfigs(1_000_000, 50_000) : new GroupConfigs(500, 500));
+        crowds.put("schemas", longForm ? new ManySchemas(100_000, 25_000) : new ManySchemas(300, 300));
         return crowds;
     }
 }

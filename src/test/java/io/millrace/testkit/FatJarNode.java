@@ -27,6 +27,7 @@ public final class FatJarNode implements TestBroker {
     private final int httpPort = FreePorts.next();
     private final Map<String, String> settings = new TreeMap<>();
     private Path jar = JAR;
+    private List<String> jvmOptions = List.of();
     private @Nullable ChildProcess process;
     private double readySeconds;
 
@@ -48,16 +49,19 @@ public final class FatJarNode implements TestBroker {
 
     /** Runs the jar with any arguments, for commands other than a node that becomes ready. */
     public static ChildProcess run(Path directory, String... arguments) throws IOException {
-        return run(JAR, NodePlace.LOOPBACK, directory, arguments);
+        return run(JAR, List.of(), NodePlace.LOOPBACK, directory, arguments);
     }
 
-    private static ChildProcess run(Path jar, NodePlace place, Path directory, String... arguments) throws IOException {
+    private static ChildProcess run(
+            Path jar, List<String> jvmOptions, NodePlace place, Path directory, String... arguments)
+            throws IOException {
         if (!Files.exists(jar)) {
             throw new AssertionError(jar + " is missing: build it with mvn package");
         }
         List<String> command = new ArrayList<>(place.commandPrefix());
         command.add(ChildProcess.java());
         command.addAll(JVM_OPTIONS);
+        command.addAll(jvmOptions);
         command.addAll(SharedClasses.options());
         command.addAll(List.of("-jar", jar.toString()));
         command.addAll(List.of(arguments));
@@ -79,6 +83,11 @@ public final class FatJarNode implements TestBroker {
         this.jar = jar;
     }
 
+    /** Overrides the usual JVM options from its next start on. */
+    public void setJvmOptions(String... options) {
+        jvmOptions = List.of(options);
+    }
+
     /** The arguments of the start command, for tests in which it is expected to be refused. */
     public String[] startArguments() {
         List<String> arguments = new ArrayList<>(List.of("start"));
@@ -96,7 +105,7 @@ public final class FatJarNode implements TestBroker {
 
     /** Starts the process without waiting for it, for nodes that become ready only together. */
     public void launch() throws IOException {
-        process = run(jar, place, home, startArguments());
+        process = run(jar, jvmOptions, place, home, startArguments());
     }
 
     public void awaitReady(Duration patience) throws InterruptedException {

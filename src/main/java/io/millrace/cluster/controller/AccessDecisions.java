@@ -8,10 +8,13 @@ import io.millrace.security.access.AccessRules;
 import io.millrace.security.access.ResourcePattern;
 import io.millrace.security.access.RoleMember;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /** Decides about access rules, and about who has a role where that comes as a rule. Pure. */
@@ -21,7 +24,7 @@ public final class AccessDecisions {
     /** Adds rules; those that exist stay as they are. The reply says how many are new. */
     public static Decision<Integer> add(ClusterState state, List<AccessRule> wanted) {
         AccessRules rules = state.image().security().rules();
-        Map<ResourcePattern, List<AccessRule>> after = new LinkedHashMap<>();
+        Map<ResourcePattern, Set<AccessRule>> after = new LinkedHashMap<>();
         RoleDecisions.Change roles = new RoleDecisions.Change(state);
         int added = 0;
         for (AccessRule rule : wanted) {
@@ -30,14 +33,14 @@ public final class AccessDecisions {
                 added += roles.give(member.get()) ? 1 : 0;
                 continue;
             }
-            List<AccessRule> same = after.getOrDefault(rule.pattern(), rules.of(rule.pattern()));
-            if (!same.contains(rule)) {
-                List<AccessRule> longer = new ArrayList<>(same);
-                longer.add(rule);
-                after.put(rule.pattern(), longer);
-                added++;
-            }
+            added += after.computeIfAbsent(rule.pattern(), pattern -> new LinkedHashSet<>(rules.of(pattern)))
+                            .add(rule)
+                    ? 1
+                    : 0;
         }
+        after.entrySet()
+                .removeIf(entry ->
+                        entry.getValue().size() == rules.of(entry.getKey()).size());
         return new Decision<>(changes(after, roles), added);
     }
 
@@ -68,9 +71,9 @@ public final class AccessDecisions {
     }
 
     private static List<MetadataChange> changes(
-            Map<ResourcePattern, List<AccessRule>> after, RoleDecisions.Change roles) {
+            Map<ResourcePattern, ? extends Collection<AccessRule>> after, RoleDecisions.Change roles) {
         List<MetadataChange> changes = new ArrayList<>();
-        after.forEach((pattern, rules) -> changes.add(new AccessRuled(pattern, rules)));
+        after.forEach((pattern, rules) -> changes.add(new AccessRuled(pattern, List.copyOf(rules))));
         changes.addAll(roles.made());
         return changes;
     }

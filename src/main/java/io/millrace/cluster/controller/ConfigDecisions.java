@@ -15,6 +15,7 @@ import io.millrace.cluster.controller.AlterConfig.GroupTarget;
 import io.millrace.cluster.controller.AlterConfig.TopicTarget;
 import io.millrace.common.Outcome;
 import io.millrace.common.Refusal.Reason;
+import io.millrace.common.text.WireStrings;
 import io.millrace.config.BrokerConfig;
 import io.millrace.config.ConfigValue;
 import io.millrace.config.GroupOverrides;
@@ -205,19 +206,22 @@ final class ConfigDecisions {
                 return Outcome.refused(Reason.INVALID_REQUEST, "Config " + operation.key() + " needs a value.");
             }
             String value = operation.value().get();
-            if (operation.kind() == ConfigOperation.Kind.SET) {
-                after.put(operation.key(), value);
-                continue;
-            }
-            if (table.find(operation.key())
-                    .filter(key -> key.type() == ConfigType.LIST)
-                    .isEmpty()) {
+            if (operation.kind() != ConfigOperation.Kind.SET
+                    && table.find(operation.key())
+                            .filter(key -> key.type() == ConfigType.LIST)
+                            .isEmpty()) {
                 return Outcome.refused(
                         Reason.INVALID_CONFIG,
                         "Config " + operation.key()
                                 + " is not a list, so nothing can be added to it or taken from it.");
             }
-            after.put(operation.key(), listAfter(operation, value, effective));
+            String altered =
+                    operation.kind() == ConfigOperation.Kind.SET ? value : listAfter(operation, value, effective);
+            Optional<String> tooLong = WireStrings.tooLong("The new value of " + operation.key(), altered);
+            if (tooLong.isPresent()) {
+                return Outcome.refused(Reason.INVALID_CONFIG, tooLong.get());
+            }
+            after.put(operation.key(), altered);
         }
         return Outcome.done(after);
     }

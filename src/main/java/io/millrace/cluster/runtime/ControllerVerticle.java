@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import picocli.CommandLine.Command;
 
 /**
  * This node's hand on the cluster's metadata, on its worker context: takes the commands that wait, decides them one behind
@@ -45,6 +46,7 @@ public final class ControllerVerticle extends VerticleBase implements MetadataCo
     private final CommandQueue queue = new CommandQueue();
     private final ImagePublisher publisher;
     private final VersionWaits waits = new VersionWaits();
+    private Optional<MetadataLimits> limits = Optional.empty();
     private boolean upkeepQueued;
     private volatile boolean stopped;
 
@@ -71,6 +73,12 @@ public final class ControllerVerticle extends VerticleBase implements MetadataCo
     /** Adds somebody to be told of every image, behind those added before; only until this is deployed. */
     public void tell(ImageListener listener) {
         publisher.add(listener);
+    }
+
+    /** Rejects commands that exceed these limits; only until this is deployed. */
+    public void enforce(MetadataLimits enforced) {
+        limits = Optional.of(enforced);
+        tell(enforced);
     }
 
     /** Completes when this node acts on the metadata it was left with: its partitions are open. */
@@ -268,6 +276,13 @@ public final class ControllerVerticle extends VerticleBase implements MetadataCo
                     command.refuse(
                             Reason.THROTTLED,
                             "Another node is being registered or removed: try again when that is done.");
+                    continue;
+                }
+                ClusterImage before = current.image();
+                Optional<Refusal> exceeded =
+                        limits.flatMap(limit -> limit.check(decided, publisher.image(), before, next.image()));
+                if (exceeded.isPresent()) {
+                    command.refuse(exceeded.get().reason(), exceeded.get().message());
                     continue;
                 }
                 current = next;

@@ -1,5 +1,6 @@
 package io.millrace.coordinator.schema;
 
+import io.millrace.common.memory.HeapAccount;
 import io.millrace.coordinator.Turn;
 import io.millrace.coordinator.schema.Ruling.Denied;
 import io.millrace.coordinator.schema.Ruling.Fault;
@@ -14,13 +15,14 @@ final class Registration {
     /** A record with more could not be copied by every consumer with its usual settings. */
     private static final int MAX_RECORD_BYTES = 1_000_000;
 
-    /** About 30 MB of memory on each node. */
     private static final int MAX_IDS = 100_000;
 
     private final SchemaCatalog catalog;
+    private final HeapAccount heap;
     private final SchemaEventCodec codec = new SchemaEventCodec();
 
-    Registration(SchemaCatalog catalog) {
+    Registration(SchemaCatalog catalog, HeapAccount heap) {
+        this.heap = heap;
         this.catalog = catalog;
     }
 
@@ -156,6 +158,9 @@ final class Registration {
                     Fault.TOO_LARGE,
                     "The schema takes " + sizeBytes + " bytes as a record, and may take " + MAX_RECORD_BYTES
                             + ": divide it, and refer to its parts.");
+        }
+        if (!heap.admits(SchemaFootprint.of(SchemaVersion.of(written, -1)))) {
+            return new Denied<>(Fault.NOT_PERMITTED, heap.reject("register a schema under subject " + subject));
         }
         if (!catalog.hasContext(subject.context())) {
             turn.emit(new SchemaEvent.ContextKnown(subject.context(), true));

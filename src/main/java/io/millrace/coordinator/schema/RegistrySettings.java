@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -30,26 +31,28 @@ public final class RegistrySettings {
 
     private final ConcurrentHashMap<SubjectName, Set<String>> oddModeKeys = new ConcurrentHashMap<>();
 
+    private final AtomicLong heapBytes = new AtomicLong();
+
+    long heapBytes() {
+        return heapBytes.get();
+    }
+
+    private <V> void set(Map<SubjectName, V> map, SubjectName subject, @Nullable V value) {
+        V old = value == null ? map.remove(subject) : map.put(subject, value);
+        heapBytes.addAndGet(SchemaFootprint.ofSetting(subject, value) - SchemaFootprint.ofSetting(subject, old));
+    }
+
     void apply(SchemaEvent event) {
         if (event instanceof SchemaEvent.Configured configured) {
             note(oddConfigKeys, configured.subject(), configured.oddKey(), configured.settings() != null);
             Map<String, @Nullable Object> settings = configured.settings();
-            if (settings == null || settings.isEmpty()) {
-                configs.remove(configured.subject());
-            } else {
-                configs.put(configured.subject(), settings);
-            }
+            set(configs, configured.subject(), settings == null || settings.isEmpty() ? null : settings);
         } else if (event instanceof SchemaEvent.OddKeyRemoved removed) {
             oddConfigKeys.values().forEach(keys -> keys.remove(removed.key()));
             oddModeKeys.values().forEach(keys -> keys.remove(removed.key()));
         } else if (event instanceof SchemaEvent.ModeSet set) {
             note(oddModeKeys, set.subject(), set.oddKey(), set.mode() != null);
-            RegistryMode mode = set.mode();
-            if (mode == null) {
-                modes.remove(set.subject());
-            } else {
-                modes.put(set.subject(), mode);
-            }
+            set(modes, set.subject(), set.mode());
         }
     }
 

@@ -11,6 +11,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +30,7 @@ public final class SchemaCatalog {
     private final ConcurrentSkipListSet<String> contexts =
             new ConcurrentSkipListSet<>(Set.of(SubjectName.DEFAULT_CONTEXT));
     private final RegistrySettings settings = new RegistrySettings();
+    private final AtomicLong versionBytes = new AtomicLong();
 
     /** An id, which means something within its context only. */
     private record SchemaId(String context, int id) {}
@@ -78,8 +80,14 @@ public final class SchemaCatalog {
         version(version.subject(), version.version())
                 .filter(old -> old.id() != version.id() || !old.holds(version.key()))
                 .ifPresent(this::forget);
+        Optional<SchemaVersion> replaced = version(version.subject(), version.version());
+        versionBytes.addAndGet(
+                SchemaFootprint.of(version) - replaced.map(SchemaFootprint::of).orElse(0L));
         subjects.merge(version.subject(), SubjectVersions.NONE.with(version), (old, one) -> old.with(version));
-        byId.merge(new SchemaId(version.subject().context(), version.id()), List.of(version), SchemaCatalog::joined);
+        byId.merge(
+                new SchemaId(version.subject().context(), version.id()),
+                List.of(version),
+                (old, one) -> joined(replaced.isEmpty() ? old : without(old, version), version));
         idsByContent.put(version.key(), version.id());
         highestIds.merge(version.subject().context(), version.id(), Math::max);
         contexts.add(version.subject().context());
@@ -91,9 +99,10 @@ public final class SchemaCatalog {
     }
 
     /** In one step, so that nobody finds an id unknown while one of its versions changes. */
-    private static List<SchemaVersion> joined(List<SchemaVersion> old, List<SchemaVersion> more) {
-        List<SchemaVersion> all = new ArrayList<>(without(old, more.get(0)));
-        all.addAll(more);
+    private static List<SchemaVersion> joined(List<SchemaVersion> others, SchemaVersion version) {
+        List<SchemaVersion> all = new ArrayList<>(others.size() + 1);
+        all.addAll(others);
+        all.add(version);
         return Collections.unmodifiableList(all);
     }
 
@@ -113,6 +122,7 @@ public final class SchemaCatalog {
     private void remove(SubjectName subject, int version) {
         version(subject, version).ifPresent(found -> {
             forget(found);
+            versionBytes.addAndGet(-SchemaFootprint.of(found));
             subjects.computeIfPresent(subject, (name, versions) -> {
                 SubjectVersions left = versions.without(version);
                 return left.isEmpty() ? null : left;
@@ -153,6 +163,11 @@ public final class SchemaCatalog {
     }
 
     // ---- questions
+
+    /** The estimated heap of this catalog. */
+    public long heapBytes() {
+        return versionBytes.get() + settings.heapBytes();
+    }
 
     /** What applies to subjects. */
     public RegistrySettings settings() {

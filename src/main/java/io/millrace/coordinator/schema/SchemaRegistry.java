@@ -1,5 +1,6 @@
 package io.millrace.coordinator.schema;
 
+import io.millrace.common.memory.HeapAccount;
 import io.millrace.coordinator.Command;
 import io.millrace.coordinator.Coordinator;
 import io.millrace.coordinator.Decision;
@@ -13,9 +14,19 @@ import io.millrace.coordinator.Turn;
  */
 public final class SchemaRegistry implements Coordinator<SchemaEvent> {
     private final SchemaCatalog catalog = new SchemaCatalog();
-    private final Registration registration = new Registration(catalog);
+    private final Registration registration;
     private final Deletion deletion = new Deletion(catalog);
-    private final SettingChanges changes = new SettingChanges(catalog);
+    private final SettingChanges changes;
+
+    /**
+     * An empty registry.
+     *
+     * @param heap limits what is added; the broker's copy of the catalog keeps it up to date
+     */
+    public SchemaRegistry(HeapAccount heap) {
+        this.registration = new Registration(catalog, heap);
+        this.changes = new SettingChanges(catalog, heap);
+    }
 
     /** Stands for what a new version of a subject is compared with; another number means that it must be compared again. */
     public static long basis(SchemaCatalog catalog, SubjectName subject) {

@@ -1,5 +1,6 @@
 package io.millrace.coordinator.schema;
 
+import io.millrace.common.memory.HeapAccount;
 import io.millrace.coordinator.Turn;
 import io.millrace.coordinator.schema.Ruling.Denied;
 import io.millrace.coordinator.schema.Ruling.Fault;
@@ -22,8 +23,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class SettingChanges {
     private final SchemaCatalog catalog;
+    private final HeapAccount heap;
 
-    SettingChanges(SchemaCatalog catalog) {
+    SettingChanges(SchemaCatalog catalog, HeapAccount heap) {
+        this.heap = heap;
         this.catalog = catalog;
     }
 
@@ -41,8 +44,16 @@ final class SettingChanges {
                 settings.put(name, value);
             }
         });
+        if (!admits(command.subject(), catalog.settings().config(command.subject()), settings)) {
+            return new Denied<>(Fault.NOT_PERMITTED, heap.reject("configure subject " + command.subject()));
+        }
         turn.emit(new SchemaEvent.Configured(command.subject(), settings));
         return new Granted<>(settings);
+    }
+
+    private boolean admits(SubjectName subject, Optional<?> before, Object after) {
+        return heap.admits(
+                SchemaFootprint.ofSetting(subject, after) - SchemaFootprint.ofSetting(subject, before.orElse(null)));
     }
 
     /** Removes records that stand for settings which are gone, but whose keys are not those of their tombstones. */
@@ -80,6 +91,10 @@ final class SettingChanges {
 
     Ruling<RegistryMode> setMode(Turn<SchemaEvent> turn, SetMode command) {
         SubjectName subject = command.subject();
+        if (!subject.equals(SubjectName.REGISTRY)
+                && !admits(subject, catalog.settings().mode(subject), command.mode())) {
+            return new Denied<>(Fault.NOT_PERMITTED, heap.reject("set the mode of subject " + subject));
+        }
         boolean begins = command.mode() == RegistryMode.IMPORT
                 && catalog.settings().modeInForce(subject) != RegistryMode.IMPORT
                 && !command.force();

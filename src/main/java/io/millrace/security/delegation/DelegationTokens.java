@@ -1,6 +1,6 @@
 package io.millrace.security.delegation;
 
-import java.util.HashMap;
+import io.millrace.common.PersistentMap;
 import java.util.Map;
 import java.util.Optional;
 
@@ -13,7 +13,7 @@ public record DelegationTokens(Map<String, DelegationToken> byId) {
     public static final DelegationTokens NONE = new DelegationTokens(Map.of());
 
     public DelegationTokens {
-        byId = Map.copyOf(byId);
+        byId = PersistentMap.copyOf(byId);
     }
 
     /** A token that counts now. */
@@ -23,8 +23,7 @@ public record DelegationTokens(Map<String, DelegationToken> byId) {
 
     /** The tokens once one is this; empty for one that is gone. */
     public DelegationTokens with(String id, Optional<DelegationToken> token) {
-        Map<String, DelegationToken> after = new HashMap<>(byId);
-        token.ifPresentOrElse(one -> after.put(id, one), () -> after.remove(id));
-        return new DelegationTokens(after);
+        var all = PersistentMap.copyOf(byId);
+        return new DelegationTokens(token.map(one -> all.with(id, one)).orElseGet(() -> all.without(id)));
     }
 }

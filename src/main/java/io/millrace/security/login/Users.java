@@ -1,6 +1,6 @@
 package io.millrace.security.login;
 
-import java.util.HashMap;
+import io.millrace.common.PersistentMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,7 +11,7 @@ public final class Users {
     public static final Users NONE = new Users("", Map.of());
 
     private final String secret;
-    private final Map<String, List<ScramCredential>> credentials;
+    private final PersistentMap<String, List<ScramCredential>> credentials;
     private final EndedSessions ended;
 
     /** Made at the first login: users are changed one by one, and not every one of these is asked. */
@@ -28,19 +28,16 @@ public final class Users {
 
     private Users(String secret, Map<String, List<ScramCredential>> credentials, EndedSessions ended) {
         this.secret = secret;
-        this.credentials = Map.copyOf(credentials);
+        this.credentials = PersistentMap.copyOf(credentials);
         this.ended = ended;
     }
 
     /** These with other credentials of one user; without any, the user is gone. */
     public Users with(String user, List<ScramCredential> changed) {
-        Map<String, List<ScramCredential>> after = new HashMap<>(credentials);
-        if (changed.isEmpty()) {
-            after.remove(user);
-        } else {
-            after.put(user, List.copyOf(changed));
-        }
-        return new Users(secret, after, ended);
+        return new Users(
+                secret,
+                changed.isEmpty() ? credentials.without(user) : credentials.with(user, List.copyOf(changed)),
+                ended);
     }
 
     public Users withSecret(String changed) {

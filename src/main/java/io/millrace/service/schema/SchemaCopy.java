@@ -4,6 +4,7 @@ import io.millrace.cluster.TopicRegistration;
 import io.millrace.common.Outcome;
 import io.millrace.common.Refusal.Reason;
 import io.millrace.common.TopicId;
+import io.millrace.common.memory.HeapAccount;
 import io.millrace.coordinator.schema.SchemaCatalog;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -35,6 +36,7 @@ final class SchemaCopy {
     private final Context context;
     private final WorkerExecutor workers;
     private final SchemaLog schemas;
+    private final HeapAccount heap;
 
     private volatile SchemaCatalog catalog = new SchemaCatalog();
 
@@ -58,7 +60,8 @@ final class SchemaCopy {
         }
     }
 
-    SchemaCopy(Vertx vertx, WorkerExecutor workers, SchemaLog schemas) {
+    SchemaCopy(Vertx vertx, WorkerExecutor workers, SchemaLog schemas, HeapAccount heap) {
+        this.heap = heap;
         this.vertx = vertx;
         this.context = ((ContextInternal) vertx.getOrCreateContext()).unwrap();
         this.workers = workers;
@@ -87,6 +90,7 @@ final class SchemaCopy {
         turn++;
         nextOffset = 0;
         catalog = new SchemaCatalog();
+        account();
         if (followed != null) {
             read(turn);
         }
@@ -143,8 +147,14 @@ final class SchemaCopy {
 
     private void advance(int ofTurn, long offset) {
         nextOffset = offset;
+        account();
         wake();
         read(ofTurn);
+    }
+
+    /** Counts the catalog twice: any broker can become the registry's coordinator, which has a catalog of its own. */
+    private void account() {
+        heap.add(2 * catalog.heapBytes() - heap.usedBytes());
     }
 
     private void wake() {

@@ -9,6 +9,7 @@ import io.millrace.coordinator.schema.SchemaVersion;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -17,14 +18,21 @@ import java.util.UUID;
  * because the cache is.
  */
 final class SchemaTexts {
-    private static final long MAX_CHARS = 16 << 20;
+    private static final long MAX_CHARS =
+            Math.min(16 << 20, Runtime.getRuntime().maxMemory() / 32);
+    /** What an entry takes beside its text. */
+    private static final int ENTRY_CHARS = 300;
+
     private static final int ATTEMPTS = 5;
 
     private final SchemaLog log;
     private final SchemaCopy copy;
     private final Cache<Key, SchemaContent> recent = CacheBuilder.newBuilder()
             .maximumWeight(MAX_CHARS)
-            .weigher((Key key, SchemaContent content) -> content.text().length())
+            .weigher((Key key, SchemaContent content) -> ENTRY_CHARS
+                    + content.text().length()
+                    + Objects.toString(content.metadata(), "").length()
+                    + Objects.toString(content.ruleSet(), "").length())
             .build();
 
     private record Key(String type, UUID guid) {}

@@ -1,6 +1,7 @@
 package io.millrace.service.schema;
 
 import io.millrace.common.Clock;
+import io.millrace.common.memory.HeapAccount;
 import io.millrace.config.GroupConfig.InternalTopic;
 import io.millrace.coordinator.runtime.CoordinatorDirectory;
 import io.millrace.coordinator.schema.SchemaEvent;
@@ -30,9 +31,10 @@ public final class Schemas {
             SchemaLog log,
             CoordinatorDirectory<SchemaEvent> shards,
             InternalTopicService topics,
-            InternalTopic wanted) {
+            InternalTopic wanted,
+            HeapAccount heap) {
         WorkerExecutor workers = vertx.createSharedWorkerExecutor("millrace-schemas", WORKERS);
-        SchemaCopy copy = new SchemaCopy(vertx, workers, log);
+        SchemaCopy copy = new SchemaCopy(vertx, workers, log, heap);
         SchemaTexts texts = new SchemaTexts(log, copy);
         ParsedSchemas parsed = new ParsedSchemas(copy, texts, workers);
         this.service = new SchemaService(copy, texts, parsed, shards, new RegistryTopic(log, topics, wanted));

@@ -1,5 +1,7 @@
 package io.millrace.coordinator.schema;
 
+import io.millrace.common.memory.HeapBudget;
+import io.millrace.common.memory.HeapUse;
 import io.millrace.coordinator.CoordinatorDriver;
 import io.millrace.coordinator.EncodedEvent;
 import io.millrace.coordinator.schema.SchemaCommand.Registered;
@@ -12,7 +14,7 @@ final class RegistryDriver extends CoordinatorDriver<SchemaEvent, SchemaRegistry
     private static final SchemaEventCodec CODEC = new SchemaEventCodec();
 
     RegistryDriver() {
-        super(SchemaRegistry::new, RegistryDriver::throughTheLog);
+        super(() -> new SchemaRegistry(HeapBudget.ofThisJvm().account(HeapUse.SCHEMAS)), RegistryDriver::throughTheLog);
     }
 
     private static SchemaEvent throughTheLog(SchemaEvent event) {

@@ -3,6 +3,8 @@ package io.millrace.coordinator.schema;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.millrace.common.memory.HeapBudget;
+import io.millrace.common.memory.HeapUse;
 import io.millrace.coordinator.EncodedEvent;
 import io.millrace.coordinator.ReplyToken;
 import io.millrace.schema.SchemaReference;
@@ -110,7 +112,7 @@ class SchemaEventCodecTest {
                         bytes(key),
                         bytes("{\"subject\":\"a\",\"version\":1,\"id\":3,\"schema\":\"1\",\"deleted\":true}"))
                 .orElseThrow();
-        SchemaRegistry registry = new SchemaRegistry();
+        SchemaRegistry registry = new SchemaRegistry(HeapBudget.ofThisJvm().account(HeapUse.SCHEMAS));
         registry.apply(old);
 
         List<String> removed = registry

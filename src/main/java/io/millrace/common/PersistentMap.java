@@ -1,4 +1,4 @@
-package io.millrace.cluster;
+package io.millrace.common;
 
 import java.util.AbstractMap;
 import java.util.AbstractSet;
@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.ToLongBiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A node has one slot for each bit of its bitmap, in bit order. A slot holds a deeper node, or a {@link Bucket} of
  * the entries that share a hash.
  */
-final class PersistentMap<K, V> extends AbstractMap<K, V> {
+public final class PersistentMap<K, V> extends AbstractMap<K, V> {
     private static final int BITS = 5;
     private static final int MASK = (1 << BITS) - 1;
     private static final Node EMPTY_ROOT = new Node(0, new Object[0]);
@@ -32,12 +33,12 @@ final class PersistentMap<K, V> extends AbstractMap<K, V> {
         this.size = size;
     }
 
-    static <K, V> PersistentMap<K, V> empty() {
+    public static <K, V> PersistentMap<K, V> empty() {
         return new PersistentMap<>(EMPTY_ROOT, 0);
     }
 
     /** The map itself when it is persistent already, else a persistent copy. */
-    static <K, V> PersistentMap<K, V> copyOf(Map<K, V> map) {
+    public static <K, V> PersistentMap<K, V> copyOf(Map<K, V> map) {
         if (map instanceof PersistentMap<K, V> persistent) {
             return persistent;
         }
@@ -48,13 +49,13 @@ final class PersistentMap<K, V> extends AbstractMap<K, V> {
         return copy;
     }
 
-    PersistentMap<K, V> with(K key, V value) {
+    public PersistentMap<K, V> with(K key, V value) {
         boolean added = !containsKey(key);
         return new PersistentMap<>(
                 insert(root, 0, new Bucket(spread(key), entry(key, value))), added ? size + 1 : size);
     }
 
-    PersistentMap<K, V> without(K key) {
+    public PersistentMap<K, V> without(K key) {
         if (!containsKey(key)) {
             return this;
         }
@@ -109,6 +110,41 @@ final class PersistentMap<K, V> extends AbstractMap<K, V> {
         };
     }
 
+    /** The total weight of this map minus that of another. Skips what the two share, so the cost follows what differs. */
+    public long weightSince(PersistentMap<K, V> before, ToLongBiFunction<K, V> weight) {
+        return weightBetween(before.root, root, weight);
+    }
+
+    private long weightBetween(@Nullable Object before, @Nullable Object after, ToLongBiFunction<K, V> weight) {
+        if (before == after) {
+            return 0;
+        }
+        if (!(before instanceof Node older && after instanceof Node newer)) {
+            return weightOf(after, weight) - weightOf(before, weight);
+        }
+        long sum = 0;
+        for (int bits = older.bitmap | newer.bitmap; bits != 0; bits &= bits - 1) {
+            int bit = Integer.lowestOneBit(bits);
+            sum += weightBetween(older.slot(bit), newer.slot(bit), weight);
+        }
+        return sum;
+    }
+
+    @SuppressWarnings("unchecked") // as in get
+    private long weightOf(@Nullable Object part, ToLongBiFunction<K, V> weight) {
+        if (part == null) {
+            return 0;
+        }
+        if (part instanceof Map.Entry<?, ?> entry) {
+            return weight.applyAsLong((K) entry.getKey(), (V) entry.getValue());
+        }
+        long sum = 0;
+        for (Object child : part instanceof Node node ? node.slots : ((Bucket) part).entries) {
+            sum += weightOf(child, weight);
+        }
+        return sum;
+    }
+
     private static Node insert(Node node, int shift, Bucket added) {
         int bit = 1 << ((added.hash >>> shift) & MASK);
         int index = node.indexOf(bit);
@@ -161,6 +197,11 @@ final class PersistentMap<K, V> extends AbstractMap<K, V> {
 
         int indexOf(int bit) {
             return Integer.bitCount(bitmap & (bit - 1));
+        }
+
+        @Nullable
+        Object slot(int bit) {
+            return (bitmap & bit) == 0 ? null : slots[indexOf(bit)];
         }
 
         Node withSlot(int index, Object slot) {

@@ -1,4 +1,4 @@
-package io.millrace.cluster;
+package io.millrace.common;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
+import org.junit.jupiter.api.Test;
 
 class PersistentMapTest {
     /** A key whose hash is chosen, so that deep paths and equal hashes occur. */
@@ -45,5 +46,28 @@ class PersistentMapTest {
                 assertThat(new HashMap<>(older)).isEqualTo(before);
             }
         }
+    }
+
+    @Test
+    void weighsOnlyWhatChanged() {
+        Random random = new Random(43);
+        PersistentMap<Integer, Integer> map = PersistentMap.empty();
+        long total = 0;
+        int[] weighed = {0};
+
+        for (int step = 0; step < 50_000; step++) {
+            int key = random.nextInt(20_000) * 31;
+            PersistentMap<Integer, Integer> next =
+                    random.nextInt(4) == 0 ? map.without(key) : map.with(key, random.nextInt(100));
+            total += next.weightSince(map, (unused, value) -> {
+                weighed[0]++;
+                return value;
+            });
+            map = next;
+        }
+
+        assertThat(total)
+                .isEqualTo(map.values().stream().mapToLong(value -> value).sum());
+        assertThat(weighed[0]).isLessThan(3 * 50_000);
     }
 }
