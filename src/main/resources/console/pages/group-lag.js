@@ -1,6 +1,6 @@
 import { useMemo, useState } from '../vendor/preact-hooks.js';
 import { html } from '../lib/html.js';
-import { ago, count, duration, time } from '../lib/format.js';
+import { ago, count, duration, orUnknown, time } from '../lib/format.js';
 import { Link } from '../lib/router.js';
 import { Chart } from '../components/Chart.js';
 import { Table, sorted } from '../components/Table.js';
@@ -16,7 +16,7 @@ const columns = (group, members) => [
   { key: 'topic', title: 'Topic', sortable: true, cell: ({ topic }) => topicLink(topic) },
   { key: 'partition', title: 'Part.', about: 'Partition', number: true, sortable: true, width: '80px', cell: (of) => partitionLink(of, of.partition) },
   { key: 'committed', title: 'Position', spare: true, number: true, sortable: true, width: '120px', cell: ({ committed }) => count(committed) },
-  { key: 'end', title: 'End', spare: true, number: true, sortable: true, width: '120px', cell: ({ end }) => count(end) },
+  { key: 'end', title: 'End', spare: true, number: true, sortable: true, width: '120px', cell: ({ end }) => orUnknown(count, end) },
   { key: 'lag', title: 'Lag', number: true, sortable: true, width: '170px', cell: (partition) => html`<${Lag} partition=${partition} />` },
   { key: 'lag_ms', title: 'In time', number: true, sortable: true, width: '110px', cell: ({ lag, lag_ms: ms }) => (lag ? duration(ms) : '–') },
   { key: 'since_commit_ms', title: 'Committed', spare: true, number: true, sortable: true, width: '130px', cell: ({ since_commit_ms: since }) => (since === null ? '–' : ago(Date.now() - since)) },
@@ -40,7 +40,7 @@ function Lag({ partition }) {
     ${lost > 0 && html`<${Badge} tone="bad" title="Retention has deleted records that were not consumed">lost records<//>`}
     ${held > 0 && html`<${Link} class="badge warn" href="/console/transactions"
       title="Records behind an open transaction: consumers of committed records get them when it ends">${count(held)} held back<//>`}
-    ${count(lag)}</span>`;
+    ${lag === null && partition.committed !== null ? 'unknown' : count(lag)}</span>`;
 }
 
 /** Lag over time, of all partitions together and of those with the most, and of each partition now. */

@@ -117,4 +117,11 @@ public record ApiRequest(
     public JsonFields json() {
         return JsonFields.read(body);
     }
+
+    /** This request with one more query parameter, for another node. */
+    public ApiRequest withQuery(String name, String value) {
+        Map<String, String> more = new HashMap<>(query);
+        more.put(name, value);
+        return new ApiRequest(method, target, path, more, headers, body, rights);
+    }
 }

@@ -23,6 +23,11 @@ public record Page(int number, int size, String search) {
         return search.isEmpty() || name.toLowerCase(Locale.ROOT).contains(search);
     }
 
+    /** How many elements this page and the pages before it hold. */
+    public long end() {
+        return (long) number * size;
+    }
+
     /** The elements of this page. */
     public <T> List<T> of(List<T> all) {
         return all.stream().skip((long) (number - 1) * size).limit(size).toList();

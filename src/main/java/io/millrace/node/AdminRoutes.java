@@ -45,6 +45,7 @@ import io.millrace.security.access.AccessControl;
 import io.millrace.service.AccessService;
 import io.millrace.service.figures.NodeInsight;
 import io.millrace.service.figures.NodeTotals;
+import io.millrace.service.figures.UnavailablePartitions;
 import io.millrace.service.metadata.QuotaService;
 import io.millrace.service.metadata.UserService;
 import io.millrace.tiering.MissingStore;
@@ -164,6 +165,8 @@ final class AdminRoutes {
                         services.cluster(),
                         nodes,
                         services.insight(),
+                        () -> UnavailablePartitions.of(
+                                services.cluster().image(), insight.quorum().get()),
                         descriptions,
                         reset)
                 .addTo(routes);

@@ -59,6 +59,21 @@ class QuorumLossTest {
             http.produceNumbers("single", 0, 30);
             http.produceNumbers("triple", 0, 30);
 
+            for (String group : List.of("a", "b", "c", "d", "e", "f")) {
+                Await.until(
+                        group + " has committed offsets",
+                        () -> http.post(
+                                                "/admin/groups/" + group + "/reset",
+                                                "{\"topic\":\"single\",\"to\":\"earliest\"}")
+                                        .status()
+                                == 200);
+            }
+            Await.untilAsserted(
+                    "the lag is known",
+                    () -> assertThat(fields(http.get("/admin/groups").json(), "groups", "lag"))
+                            .hasSize(6)
+                            .containsOnly(30));
+
             nodes.stop(3);
 
             Await.untilAsserted(
@@ -68,7 +83,19 @@ class QuorumLossTest {
                             .containsExactly(null, 30));
             assertThat(http.get("/admin/health").json().getJsonArray("unanswered"))
                     .containsExactly(3);
-            assertThat(http.get("/metrics").body()).contains("millrace_quorum 1.0\n");
+            JsonObject groups = http.get("/admin/groups").json();
+            assertThat(groups.getJsonArray("unanswered")).containsExactly(3);
+            assertThat(fields(groups, "groups", "lag")).hasSize(4).containsOnlyNulls();
+            String group =
+                    "/admin/groups/" + fields(groups, "groups", "group_id").get(0);
+            assertThat(http.get(group + "/lag").json().getMap()).containsEntry("lag", null);
+            assertThat(http.get(group + "/watch").json().getMap()).containsEntry("lag", null);
+            assertThat(http.delete("/admin/topics/single?dry_run=true")
+                            .json()
+                            .getJsonObject("use")
+                            .getMap())
+                    .containsEntry("records", null);
+            assertThat(http.get("/metrics").body()).contains("millrace_quorum 1.0\n", "kafka_consumergroup_members{");
         }
     }
 

@@ -8,6 +8,7 @@ import static io.millrace.security.access.Operation.DESCRIBE;
 import static io.millrace.security.access.Operation.READ;
 
 import io.millrace.cluster.ClusterView;
+import io.millrace.cluster.InternalTopics;
 import io.millrace.coordinator.group.command.DeleteGroup;
 import io.millrace.coordinator.group.command.RebalanceHistory;
 import io.millrace.coordinator.group.watch.GroupLag;
@@ -21,12 +22,15 @@ import io.millrace.http.RouteTable;
 import io.millrace.http.bridge.TopicViews;
 import io.millrace.http.cluster.EveryNode;
 import io.millrace.http.cluster.ForwardedRequests;
+import io.millrace.http.group.GroupWatchResource;
+import io.millrace.service.figures.UnavailablePartitions;
 import io.millrace.service.group.GroupInsight;
 import io.millrace.service.group.GroupService;
 import io.millrace.service.metadata.CoordinatorLookup;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.util.function.Supplier;
 
 /**
  * Groups: lists, members, lag, history, deletion, and resets of positions. A group's coordinator answers, whichever node is asked.
@@ -44,6 +48,7 @@ public final class AdminGroupResource {
     private final ClusterView cluster;
     private final EveryNode nodes;
     private final GroupInsight insight;
+    private final Supplier<UnavailablePartitions> unavailable;
     private final GroupDescriptions descriptions;
     private final PositionReset reset;
 
@@ -54,6 +59,7 @@ public final class AdminGroupResource {
             ClusterView cluster,
             EveryNode nodes,
             GroupInsight insight,
+            Supplier<UnavailablePartitions> unavailable,
             GroupDescriptions descriptions,
             PositionReset reset) {
         this.groups = groups;
@@ -62,12 +68,13 @@ public final class AdminGroupResource {
         this.cluster = cluster;
         this.nodes = nodes;
         this.insight = insight;
+        this.unavailable = unavailable;
         this.descriptions = descriptions;
         this.reset = reset;
     }
 
     public void addTo(RouteTable.Builder routes) {
-        GroupList list = new GroupList(groups, insight, nodes);
+        GroupList list = new GroupList(groups, insight, unavailable, nodes);
         list.register();
         nodes.registerNow(OF_TOPIC_HERE, this::ofTopicHere);
         routes.get("/admin/groups", ASKED_BY_RESOURCE, list::list, "page", "page_size", "search", "sort", "order")
@@ -110,7 +117,7 @@ public final class AdminGroupResource {
     /** Groups with positions in a topic, as of the latest round of looking at groups. */
     private Future<ApiReply> ofTopic(ApiRequest request) {
         new TopicViews(cluster).topic(request);
-        return nodes.ask(OF_TOPIC_HERE, request)
+        return nodes.askLeaders(OF_TOPIC_HERE, request, InternalTopics.CONSUMER_OFFSETS)
                 .map(answers -> new EveryNode.Answers(
                                 answers.found().stream()
                                         .filter(group -> GroupViews.isSeen(group, request.rights()))
@@ -120,8 +127,11 @@ public final class AdminGroupResource {
     }
 
     private JsonArray ofTopicHere(ApiRequest request) {
-        return new JsonArray(
-                GroupList.ofTopic(insight, request.pathParameter("topic")).toList());
+        String topic = request.pathParameter("topic");
+        boolean unknown = unavailable.get().hasAnyOf(topic);
+        return new JsonArray(GroupList.ofTopic(insight, topic)
+                .map(group -> unknown ? group.putNull("lag").putNull("lag_ms") : group)
+                .toList());
     }
 
     private Future<ApiReply> describe(ApiRequest request) {
@@ -150,7 +160,7 @@ public final class AdminGroupResource {
             }
             return ApiReply.json(new JsonObject()
                     .put("group_id", group.groupId())
-                    .put("lag", group.lag())
+                    .put("lag", GroupWatchResource.isLagKnown(group) ? group.lag() : null)
                     .put("partitions", positions));
         });
     }

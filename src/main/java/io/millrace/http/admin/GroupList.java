@@ -1,5 +1,6 @@
 package io.millrace.http.admin;
 
+import io.millrace.cluster.InternalTopics;
 import io.millrace.common.Top;
 import io.millrace.coordinator.group.command.ListGroups;
 import io.millrace.coordinator.group.command.ListGroups.ListedGroup;
@@ -11,6 +12,7 @@ import io.millrace.http.Problems;
 import io.millrace.http.Rights;
 import io.millrace.http.cluster.EveryNode;
 import io.millrace.security.access.ResourceKind;
+import io.millrace.service.figures.UnavailablePartitions;
 import io.millrace.service.group.GroupInsight;
 import io.millrace.service.group.GroupService;
 import io.vertx.core.Future;
@@ -18,10 +20,10 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -46,9 +48,10 @@ final class GroupList {
 
     private final GroupService groups;
     private final GroupInsight insight;
+    private final Supplier<UnavailablePartitions> unavailable;
     private final EveryNode nodes;
 
-    /** One group. The numbers are null until the group's first check. */
+    /** One group. The numbers are null until the group's first check, and the lag also while it is unknown. */
     private record Row(
             String groupId,
             String state,
@@ -58,7 +61,9 @@ final class GroupList {
             @Nullable Long lag,
             @Nullable Long lagMs) {
 
-        static Row of(ListedGroup group, @Nullable GroupSummary summary, Rights rights) {
+        static Row of(
+                ListedGroup group, @Nullable GroupSummary summary, UnavailablePartitions unavailable, Rights rights) {
+            boolean unknown = summary != null && unavailable.affect(summary, rights::seeTopic);
             return summary == null
                     ? new Row(group.groupId(), group.state(), group.type(), group.protocolType(), null, null, null)
                     : new Row(
@@ -67,8 +72,8 @@ final class GroupList {
                             group.type(),
                             group.protocolType(),
                             (long) summary.members(),
-                            summary.lag(rights::seeTopic),
-                            summary.lagMs(rights::seeTopic));
+                            unknown ? null : summary.lag(rights::seeTopic),
+                            unknown ? null : summary.lagMs(rights::seeTopic));
         }
 
         static Row of(JsonArray row) {
@@ -126,9 +131,10 @@ final class GroupList {
         }
     }
 
-    GroupList(GroupService groups, GroupInsight insight, EveryNode nodes) {
+    GroupList(GroupService groups, GroupInsight insight, Supplier<UnavailablePartitions> unavailable, EveryNode nodes) {
         this.groups = groups;
         this.insight = insight;
+        this.unavailable = unavailable;
         this.nodes = nodes;
     }
 
@@ -140,34 +146,27 @@ final class GroupList {
     Future<ApiReply> list(ApiRequest request) {
         Page page = Page.of(request);
         Comparator<Row> order = order(request);
-        Map<String, String> query = new HashMap<>(request.query());
-        query.put(AS_ROWS, "true");
-        ApiRequest toNodes = new ApiRequest(
-                request.method(),
-                request.target(),
-                request.path(),
-                query,
-                request.headers(),
-                request.body(),
-                request.rights());
-        return nodes.ask(LIST_HERE, toNodes).map(answers -> {
-            List<Row> rows = new ArrayList<>();
-            long total = 0;
-            for (JsonObject found : answers.found()) {
-                if (found.containsKey("rows")) {
-                    JsonArray ofNode = found.getJsonArray("rows");
-                    IntStream.range(0, ofNode.size()).forEach(index -> rows.add(Row.of(ofNode.getJsonArray(index))));
-                    total += found.getLong("total");
-                } else if (isWanted(found.getString("group_id"), page, request.rights())) {
-                    rows.add(Row.of(found));
-                    total++;
-                }
-            }
-            rows.sort(order);
-            return ApiReply.json(page.json("groups", rows, Row::toObject)
-                    .put("total", total)
-                    .put("unanswered", answers.unanswered()));
-        });
+        ApiRequest toNodes = request.withQuery(AS_ROWS, "true");
+        return nodes.askLeaders(LIST_HERE, toNodes, InternalTopics.CONSUMER_OFFSETS)
+                .map(answers -> {
+                    List<Row> rows = new ArrayList<>();
+                    long total = 0;
+                    for (JsonObject found : answers.found()) {
+                        if (found.containsKey("rows")) {
+                            JsonArray ofNode = found.getJsonArray("rows");
+                            IntStream.range(0, ofNode.size())
+                                    .forEach(index -> rows.add(Row.of(ofNode.getJsonArray(index))));
+                            total += found.getLong("total");
+                        } else if (isWanted(found.getString("group_id"), page, request.rights())) {
+                            rows.add(Row.of(found));
+                            total++;
+                        }
+                    }
+                    rows.sort(order);
+                    return ApiReply.json(page.json("groups", rows, Row::toObject)
+                            .put("total", total)
+                            .put("unanswered", answers.unanswered()));
+                });
     }
 
     private Future<ApiReply> listHere(ApiRequest request) {
@@ -178,11 +177,13 @@ final class GroupList {
             List<ListedGroup> wanted = Problems.valueOf(outcome).groups().stream()
                     .filter(group -> isWanted(group.groupId(), page, rights))
                     .toList();
-            Stream<Row> rows = wanted.stream().map(group -> Row.of(group, latest.get(group.groupId()), rights));
+            UnavailablePartitions unknown = unavailable.get();
+            Stream<Row> rows =
+                    wanted.stream().map(group -> Row.of(group, latest.get(group.groupId()), unknown, rights));
             if (!request.query().containsKey(AS_ROWS)) {
                 return ApiReply.json(new JsonArray(rows.map(Row::toObject).toList()));
             }
-            List<JsonArray> first = Top.of(rows, (long) page.number() * page.size(), order(request)).stream()
+            List<JsonArray> first = Top.of(rows, page.end(), order(request)).stream()
                     .map(Row::toArray)
                     .toList();
             return ApiReply.json(new JsonArray()

@@ -96,6 +96,13 @@ public final class GroupWatchResource {
                 .put("partitions", partitions);
     }
 
+    /** Whether the leader of every partition with a committed offset has responded, so that the sum of their lags is the group's lag. */
+    public static boolean isLagKnown(GroupLag look) {
+        return look.partitions().stream()
+                .allMatch(partition ->
+                        partition.committed().isEmpty() || partition.lag().isPresent());
+    }
+
     private static JsonObject json(GroupLag look) {
         JsonArray partitions = new JsonArray();
         look.partitions().forEach(partition -> partitions.add(json(partition)));
@@ -105,8 +112,8 @@ public final class GroupWatchResource {
                 .put("group", look.groupId())
                 .put("state", look.view().state())
                 .put("type", look.view().type())
-                .put("lag", look.lag())
-                .put("lag_ms", look.lagMs())
+                .put("lag", isLagKnown(look) ? look.lag() : null)
+                .put("lag_ms", isLagKnown(look) ? look.lagMs() : null)
                 .put("since_commit_ms", look.sinceCommitMs().orElse(null))
                 .put("since_heard_ms", look.sinceHeardMs().orElse(null))
                 .put("rebalance_count", look.view().rebalanceCount())

@@ -1,0 +1,52 @@
+package io.millrace.service.figures;
+
+import io.millrace.cluster.ClusterImage;
+import io.millrace.cluster.PartitionRegistration;
+import io.millrace.cluster.TopicRegistration;
+import io.millrace.common.TopicPartition;
+import io.millrace.coordinator.group.watch.GroupSummary;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Predicate;
+
+/** Partitions without a leader that this node can reach. Their end offsets are unknown, and so is any lag in them. Immutable. */
+public final class UnavailablePartitions {
+    public static final UnavailablePartitions NONE = new UnavailablePartitions(Map.of());
+
+    private final Map<String, BitSet> byTopic;
+
+    private UnavailablePartitions(Map<String, BitSet> byTopic) {
+        this.byTopic = byTopic;
+    }
+
+    public static UnavailablePartitions of(ClusterImage image, QuorumStatus quorum) {
+        Map<String, BitSet> byTopic = new HashMap<>();
+        for (TopicRegistration topic : image.topicsByName().values()) {
+            for (PartitionRegistration partition : topic.partitions()) {
+                if (!partition.hasLeader() || quorum.unreachable().contains(partition.leader())) {
+                    byTopic.computeIfAbsent(topic.name(), unused -> new BitSet())
+                            .set(partition.partition());
+                }
+            }
+        }
+        return new UnavailablePartitions(byTopic);
+    }
+
+    public boolean hasAnyOf(String topic) {
+        return byTopic.containsKey(topic);
+    }
+
+    boolean has(TopicPartition partition) {
+        BitSet partitions = byTopic.get(partition.topic());
+        return partitions != null && partitions.get(partition.partition());
+    }
+
+    /** Whether the total lag of a group in some topics is unknown. */
+    public boolean affect(GroupSummary group, Predicate<String> topics) {
+        return !byTopic.isEmpty()
+                && group.topics()
+                        .anyMatch(each ->
+                                each.committed().isPresent() && hasAnyOf(each.topic()) && topics.test(each.topic()));
+    }
+}
