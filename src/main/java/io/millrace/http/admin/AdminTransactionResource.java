@@ -7,6 +7,7 @@ import static io.millrace.security.access.Operation.WRITE;
 
 import io.millrace.cluster.InternalTopics;
 import io.millrace.common.Clock;
+import io.millrace.common.Top;
 import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.transaction.ListTransactions;
 import io.millrace.coordinator.transaction.ListTransactions.Listed;
@@ -54,6 +55,21 @@ public final class AdminTransactionResource {
                             Optional.ofNullable(transaction.getLong("age_ms")).orElse(-1L),
                     Comparator.reverseOrder())
             .thenComparing(transaction -> transaction.getString("transactional_id"));
+
+    /** The same order before there is any JSON. */
+    private static final Comparator<Listed> EARLIEST_FIRST = Comparator.comparingLong(
+                    (Listed each) -> OPEN.contains(each.transaction().state())
+                            ? each.transaction().startedMs()
+                            : Long.MAX_VALUE)
+            .thenComparing(Listed::transactionalId);
+
+    /**
+     * With this query parameter a node returns only the rows up to the end of the requested page, and counts the others in a last
+     * object under {@link #OMITTED}. An older node neither sends nor reads it.
+     */
+    private static final String PAGED = "paged";
+
+    private static final String OMITTED = "omitted";
 
     private final TransactionService transactions;
     private final TransactionOwners owners;
@@ -110,15 +126,26 @@ public final class AdminTransactionResource {
     private Future<ApiReply> list(ApiRequest request) {
         Page page = Page.of(request);
         states(request);
-        return nodes.askLeaders(LIST_HERE, request, InternalTopics.TRANSACTION_STATE)
+        return nodes.askLeaders(LIST_HERE, request.withQuery(PAGED, "true"), InternalTopics.TRANSACTION_STATE)
                 .map(answers -> {
-                    List<JsonObject> found = new ArrayList<>(answers.found());
-                    found.removeIf(transaction -> !page.finds(transaction.getString("transactional_id"))
-                            || !request.rights()
-                                    .see(ResourceKind.TRANSACTIONAL_ID, transaction.getString("transactional_id")));
+                    List<JsonObject> found = new ArrayList<>();
+                    long omitted = 0;
+                    for (JsonObject row : answers.found()) {
+                        if (row.containsKey(OMITTED)) {
+                            omitted += row.getLong(OMITTED);
+                        } else if (isWanted(row.getString("transactional_id"), page, request.rights())) {
+                            found.add(row);
+                        }
+                    }
                     found.sort(OLDEST_FIRST);
-                    return page.reply("transactions", found, transaction -> transaction, answers.unanswered());
+                    return ApiReply.json(page.json("transactions", found, transaction -> transaction)
+                            .put("total", found.size() + omitted)
+                            .put("unanswered", answers.unanswered()));
                 });
+    }
+
+    private static boolean isWanted(String id, Page page, Rights rights) {
+        return page.finds(id) && rights.see(ResourceKind.TRANSACTIONAL_ID, id);
     }
 
     private static Set<TransactionState> states(ApiRequest request) {
@@ -139,23 +166,35 @@ public final class AdminTransactionResource {
         return transactions
                 .list(new ListTransactions(states(request), Set.of(), -1, Optional.empty()))
                 .compose(outcome -> {
-                    List<Listed> listed = Problems.valueOf(outcome).transactions();
+                    Page page = Page.of(request);
+                    List<Listed> wanted = Problems.valueOf(outcome).transactions().stream()
+                            .filter(each -> isWanted(each.transactionalId(), page, request.rights()))
+                            .toList();
+                    List<Listed> listed = request.query().containsKey(PAGED)
+                            ? Top.of(wanted.stream(), page.end(), EARLIEST_FIRST)
+                            : wanted;
                     return owners.of(
                                     listed.stream().map(Listed::transactionalId).toList())
-                            .map(known -> ApiReply.json(toJson(listed, known, request.rights())));
+                            .map(known -> {
+                                JsonArray rows = toJson(listed, known, request.rights());
+                                int omitted = wanted.size() - listed.size();
+                                return ApiReply.json(
+                                        omitted == 0 ? rows : rows.add(new JsonObject().put(OMITTED, omitted)));
+                            });
                 });
     }
 
     private JsonArray toJson(List<Listed> listed, Map<String, Owner> known, Rights rights) {
         JsonArray transactions = new JsonArray();
+        long nowMs = clock.nowMs(); // One time for all rows, so that their ages sort as their starts do.
         for (Listed transaction : listed) {
             String id = transaction.transactionalId();
-            transactions.add(toJson(id, transaction.transaction(), Optional.ofNullable(known.get(id)), rights));
+            transactions.add(toJson(id, transaction.transaction(), Optional.ofNullable(known.get(id)), rights, nowMs));
         }
         return transactions;
     }
 
-    private JsonObject toJson(String id, Transaction transaction, Optional<Owner> owner, Rights rights) {
+    private JsonObject toJson(String id, Transaction transaction, Optional<Owner> owner, Rights rights, long nowMs) {
         boolean open = OPEN.contains(transaction.state());
         return new JsonObject()
                 .put("transactional_id", id)
@@ -169,7 +208,7 @@ public final class AdminTransactionResource {
                 .put("timeout_ms", transaction.timeoutMs())
                 .put("started_ms", open ? transaction.startedMs() : null)
                 .put("updated_ms", transaction.updatedMs())
-                .put("age_ms", open ? Math.max(0, clock.nowMs() - transaction.startedMs()) : null)
+                .put("age_ms", open ? Math.max(0, nowMs - transaction.startedMs()) : null)
                 .put("partition_count", partitions(transaction, rights).size());
     }
 
@@ -192,7 +231,12 @@ public final class AdminTransactionResource {
                     .forEach(partition -> partitions.add(
                             new JsonObject().put("topic", partition.topic()).put("partition", partition.partition())));
             return owners.of(List.of(id))
-                    .map(known -> toJson(id, transaction, Optional.ofNullable(known.get(id)), request.rights())
+                    .map(known -> toJson(
+                                    id,
+                                    transaction,
+                                    Optional.ofNullable(known.get(id)),
+                                    request.rights(),
+                                    clock.nowMs())
                             .put("partitions", partitions));
         });
     }

@@ -68,11 +68,11 @@ final class ClusterConditions {
         image.topicsByName()
                 .values()
                 .forEach(topic -> topic.partitions().forEach(partition -> {
-                    String name = topic.name() + "-" + partition.partition();
                     if (!partition.hasLeader()) {
-                        leaderless.add(name, away(image, partition.isr()));
+                        leaderless.add(topic.name() + "-" + partition.partition(), away(image, partition.isr()));
                     } else if (partition.isr().size()
                             < partition.targetReplicas().size()) {
+                        String name = topic.name() + "-" + partition.partition();
                         List<Integer> waitsFor = away(image, missing(partition));
                         behind.add(name, waitsFor);
                         if (partition.isr().size() < partition.requiredInSync(minInsyncReplicas.applyAsInt(topic))) {

@@ -4,6 +4,7 @@ import static io.millrace.http.Needs.onCluster;
 import static io.millrace.security.access.Operation.ALTER;
 import static io.millrace.security.access.Operation.DESCRIBE;
 
+import io.millrace.common.Top;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.JsonFields;
@@ -76,9 +77,11 @@ final class RuleResource {
     private Future<ApiReply> list(ApiRequest request) {
         refuseWithoutControl();
         RuleFilter filter = RuleFilter.of(request);
-        List<AccessRule> found =
-                access.rules().stream().filter(filter).sorted(BY_WHOM).toList();
-        return Future.succeededFuture(Page.of(request).reply("acls", found, RuleWords::json));
+        Page page = Page.of(request);
+        List<AccessRule> found = access.rules().stream().filter(filter).toList();
+        List<AccessRule> first = Top.of(found.stream(), page.end(), BY_WHOM);
+        return Future.succeededFuture(
+                ApiReply.json(page.json("acls", first, RuleWords::json).put("total", found.size())));
     }
 
     /** The body {@code {"acls": [{"principal": "ann", "operation": "READ", "resource_type": "TOPIC", "resource_name": "orders"}]}}. */
