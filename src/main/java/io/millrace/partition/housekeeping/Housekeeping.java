@@ -139,7 +139,9 @@ public final class Housekeeping {
     private void repeat(String name, LongSupplier delayMs, Supplier<Future<Void>> job) {
         vertx.setTimer(Math.max(1, delayMs.getAsLong()), ignored -> {
             if (!stopped) {
-                runs.put(name, job.get().onComplete(done -> again(name, delayMs, job, done)));
+                // Composed, so that a job that throws counts as failed and runs again.
+                Future<Void> run = Future.succeededFuture().compose(begin -> job.get());
+                runs.put(name, run.onComplete(done -> again(name, delayMs, job, done)));
             }
         });
     }

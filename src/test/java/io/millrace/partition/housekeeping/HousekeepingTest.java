@@ -1,5 +1,6 @@
 package io.millrace.partition.housekeeping;
 
+import io.millrace.common.Clock;
 import io.millrace.common.SystemClock;
 import io.millrace.config.BrokerConfig;
 import io.millrace.testkit.Await;
@@ -27,6 +28,36 @@ class HousekeepingTest {
             housekeeping.start();
 
             Await.until("compaction has paused three times", () -> pauses.get() >= 3);
+            HostedNode.await(housekeeping.stop());
+        }
+    }
+
+    @Test
+    void runsAJobAgainAfterItThrew(@TempDir Path dir) throws IOException {
+        AtomicInteger scrubs = new AtomicInteger();
+        Clock failingForScrubs = new Clock() {
+            @Override
+            public long nowMs() {
+                return SystemClock.INSTANCE.nowMs();
+            }
+
+            @Override
+            public long nowNanos() {
+                if (StackWalker.getInstance()
+                        .walk(frames ->
+                                frames.anyMatch(frame -> frame.getMethodName().equals("step")))) {
+                    throw new IllegalStateException("failure " + scrubs.incrementAndGet() + " of the test");
+                }
+                return SystemClock.INSTANCE.nowNanos();
+            }
+        };
+        try (HostedNode node = new HostedNode(dir, 1, new GatedDisk())) {
+            Housekeeping housekeeping = new Housekeeping(
+                    node.vertx, BrokerConfig.defaults(), () -> 60_000, failingForScrubs, node.logs, node.directory);
+
+            housekeeping.start();
+
+            Await.until("the scrub has run three times", () -> scrubs.get() >= 3);
             HostedNode.await(housekeeping.stop());
         }
     }
