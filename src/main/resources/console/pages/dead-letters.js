@@ -2,7 +2,7 @@ import { html } from '../lib/html.js';
 import { get, path } from '../lib/api.js';
 import { useLoad } from '../lib/load.js';
 import { Link } from '../lib/router.js';
-import { count, plural } from '../lib/format.js';
+import { count, orUnknown, plural } from '../lib/format.js';
 import { Page } from '../components/Page.js';
 import { Table } from '../components/Table.js';
 import { PageHead } from '../components/parts.js';
@@ -12,7 +12,7 @@ import { groupLink } from './links.js';
 const COLUMNS = [
   { key: 'topic', title: 'Topic', cell: ({ topic }) => html`<${Link} href=${path`/console/dead-letters/${topic}`}>${topic}<//>` },
   { key: 'groups', title: 'Of groups', cell: ({ groups }) => groups.map((group, index) => html`${index > 0 && ', '}${groupLink(group)}`) },
-  { key: 'open', title: 'Open letters', number: true, width: '140px', about: 'Neither given back nor discarded', cell: ({ open }) => count(open) },
+  { key: 'open', title: 'Open letters', number: true, width: '140px', about: 'Neither given back nor discarded', cell: ({ open }) => orUnknown(count, open) },
 ];
 
 /** Topics with records that groups gave up. */
@@ -21,7 +21,7 @@ export default function DeadLettersPage() {
   const topics = load.value?.topics ?? [];
   const open = topics.reduce((sum, topic) => sum + (topic.open ?? 0), 0);
   return html`<${Page}>
-    <${PageHead} title="Dead letters" about=${load.value ? `${plural(open, 'open letter')} in ${plural(topics.length, 'topic')}` : ' '} />
+    <${PageHead} title="Dead letters" about=${load.value ? `${topics.some((topic) => topic.open === null) ? 'An unknown number of open letters' : plural(open, 'open letter')} in ${plural(topics.length, 'topic')}` : ' '} />
     <${Loaded} from=${load} what="Counting the letters">${() => (topics.length === 0
       ? html`<${Empty} icon="check" title="No group has a topic for dead letters">Records that consumers reject, or that are delivered too often, go there. Share groups name theirs with
           <code>errors.deadletterqueue.topic.name</code>.<//>`

@@ -2,7 +2,7 @@ import { useRef, useState } from '../vendor/preact-hooks.js';
 import { html } from '../lib/html.js';
 import { get, post } from '../lib/api.js';
 import { useCluster } from '../lib/live.js';
-import { bytes, count, plural } from '../lib/format.js';
+import { bytes, count, orUnknown, plural } from '../lib/format.js';
 import { Field } from '../components/Field.js';
 import { PlanDialog } from '../components/PlanDialog.js';
 import { Table } from '../components/Table.js';
@@ -45,7 +45,7 @@ const MOVE_COLUMNS = [
   { key: 'partition', title: 'Partition', cell: id },
   { key: 'now', title: 'Now', width: '150px', cell: ({ from, leader }) => html`<${Nodes} partition=${place(from, leader)} />` },
   { key: 'then', title: 'Then', width: '260px', cell: ({ from, to, message }) => (message ? html`<span class="quiet">${message}</span>` : html`<${Nodes} partition=${place(to, to[0])} /><${Copies} from=${from} to=${to} />`) },
-  { key: 'size', title: 'Size', number: true, width: '90px', cell: ({ size_bytes: size }) => bytes(size) },
+  { key: 'size', title: 'Size', number: true, width: '90px', cell: ({ size_bytes: size }) => orUnknown(bytes, size) },
 ];
 
 const NEARLY_FULL = 0.05;
@@ -141,7 +141,7 @@ function Spread({ plan, own, brokers }) {
   if (!moves.length) return html`<p><strong>Nothing would move.</strong> ${own ? 'The replicas are there already.' : stuck ? '' : brokers > 1 ? 'These partitions are spread evenly.' : 'There is no other broker.'}</p>${left}${staying}`;
   const fewer = moves.filter(({ from, to }) => to.length < from.length);
   return html`
-    <p><strong>${plural(moves.length, 'partition')} of ${count(plan.partitions.length)}</strong> would change. ${own ? 'Replicas are copied first' : plan.copied_bytes > 0 ? `${bytes(plan.copied_bytes)} are copied first` : 'Nothing has to be copied'};
+    <p><strong>${plural(moves.length, 'partition')} of ${count(plan.partitions.length)}</strong> would change. ${own ? 'Replicas are copied first' : moves.some(({ size_bytes: size }) => size === null) ? 'An unknown amount is copied first' : plan.copied_bytes > 0 ? `${bytes(plan.copied_bytes)} are copied first` : 'Nothing has to be copied'};
       the old replicas are dropped when the new ones are in sync, and clients go on by themselves.</p>
     ${left}
     ${fewer.length > 0 && html`<p class="loss"><${Icon} name="warning" /><span><strong>${plural(fewer.length, 'partition')}</strong> would have fewer copies than now, for good.</span></p>`}

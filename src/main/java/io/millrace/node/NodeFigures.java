@@ -26,6 +26,7 @@ import io.millrace.service.figures.QuorumStatus;
 import io.millrace.service.figures.ReplicaFigures;
 import io.millrace.service.figures.RequestFigures;
 import io.millrace.service.figures.TrafficFigures;
+import io.millrace.service.figures.UnavailablePartitions;
 import io.millrace.storage.directory.LogManager;
 import io.millrace.tables.TableFigures;
 import io.millrace.telemetry.EventLoopLag;
@@ -76,7 +77,11 @@ final class NodeFigures {
         lag.watch(node.vertx(), node.config().networkInstances());
         int series = node.config().http().metricsPartitions();
         return List.of(
-                new GroupFigures(services.insight(), series * 20, series * 20),
+                new GroupFigures(
+                        services.insight(),
+                        () -> UnavailablePartitions.of(cluster.image(), quorum()),
+                        series * 20,
+                        series * 20),
                 new MirrorFigures(services.mirrors(), series * 20),
                 new TableFigures(services.tables()::standings, series * 20),
                 services.letters().meters(),

@@ -95,7 +95,9 @@ class QuorumLossTest {
                             .getJsonObject("use")
                             .getMap())
                     .containsEntry("records", null);
-            assertThat(http.get("/metrics").body()).contains("millrace_quorum 1.0\n", "kafka_consumergroup_members{");
+            assertThat(http.get("/metrics").body())
+                    .contains("millrace_quorum 1.0\n", "kafka_consumergroup_members{")
+                    .doesNotContain("kafka_consumergroup_lag_sum{");
         }
     }
 

@@ -12,16 +12,18 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Lag of the groups that this node coordinates, under the names of kafka_exporter, and what they alert about, as of the latest round of looking at them.
- * Thread-safe because it reads what is published.
+ * A lag that is unknown has no sample. Thread-safe because it reads what is published.
  */
 public final class GroupFigures implements FigureSource {
     private final GroupInsight insight;
+    private final Supplier<UnavailablePartitions> unavailable;
     private final int maxGroups;
     private final int maxPartitions;
 
@@ -30,8 +32,10 @@ public final class GroupFigures implements FigureSource {
      *
      * @param maxPartitions of all groups together with series of their own: those with the most lag
      */
-    public GroupFigures(GroupInsight insight, int maxGroups, int maxPartitions) {
+    public GroupFigures(
+            GroupInsight insight, Supplier<UnavailablePartitions> unavailable, int maxGroups, int maxPartitions) {
         this.insight = insight;
+        this.unavailable = unavailable;
         this.maxGroups = maxGroups;
         this.maxPartitions = maxPartitions;
     }
@@ -73,16 +77,21 @@ public final class GroupFigures implements FigureSource {
                 .stream()
                 .map(Ranked::group)
                 .toList();
+        UnavailablePartitions unknown = unavailable.get();
         List<OfTopic> topics = most(groups, GroupFigures::byTopic, OfTopic::lag);
         out.gauge("kafka_consumergroup_lag_sum", "Records of a topic that a group has not consumed");
-        topics.forEach(one -> out.sample(one.lag(), "consumergroup", one.groupId(), "topic", one.topic()));
+        topics.stream()
+                .filter(one -> !unknown.hasAnyOf(one.topic()))
+                .forEach(one -> out.sample(one.lag(), "consumergroup", one.groupId(), "topic", one.topic()));
         out.gauge("kafka_consumergroup_current_offset_sum", "Committed positions in a topic, added up");
         topics.forEach(one -> out.sample(one.committed(), "consumergroup", one.groupId(), "topic", one.topic()));
         out.gauge("kafka_consumergroup_lag_seconds_max", "Age of the oldest record that a group has not consumed");
-        groups.forEach(group -> out.sample(group.lagMs(topic -> true) / 1e3, "consumergroup", group.groupId()));
+        groups.stream()
+                .filter(group -> !unknown.affect(group, topic -> true))
+                .forEach(group -> out.sample(group.lagMs(topic -> true) / 1e3, "consumergroup", group.groupId()));
         out.gauge("kafka_consumergroup_members", "Members of a group");
         groups.forEach(group -> out.sample(group.members(), "consumergroup", group.groupId()));
-        ofPartitions(out, groups);
+        ofPartitions(out, groups, unknown);
         alerts(out);
     }
 
@@ -119,15 +128,18 @@ public final class GroupFigures implements FigureSource {
         }
     }
 
-    private void ofPartitions(Exposition out, List<GroupSummary> groups) {
+    private void ofPartitions(Exposition out, List<GroupSummary> groups, UnavailablePartitions unknown) {
         List<One> most = most(
                 groups,
                 group -> group.partitions().stream().map(partition -> new One(group.groupId(), partition)),
                 One::lag);
+        List<One> known = most.stream()
+                .filter(one -> !unknown.has(one.partition().partition()))
+                .toList();
         out.gauge("kafka_consumergroup_lag", "Records that a group has not consumed; partitions with the most");
-        most.forEach(one -> out.sample(one.lag(), one.labels()));
+        known.forEach(one -> out.sample(one.lag(), one.labels()));
         out.gauge("kafka_consumergroup_lag_seconds", "Age of the first of them; partitions with the most lag");
-        most.forEach(one -> out.sample(one.partition().lagMs() / 1e3, one.labels()));
+        known.forEach(one -> out.sample(one.partition().lagMs() / 1e3, one.labels()));
         out.gauge("kafka_consumergroup_current_offset", "Committed position; partitions with the most lag");
         most.forEach(one -> out.sample(one.partition().committed(), one.labels()));
     }

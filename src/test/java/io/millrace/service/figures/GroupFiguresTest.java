@@ -23,7 +23,10 @@ class GroupFiguresTest {
     @Test
     void countsAlertsByKindAndHasThoseThatDoNotStand() {
         GroupFigures figures = new GroupFigures(
-                new Alerting(List.of(alert(Kind.LAG, "a"), alert(Kind.LAG, "b"), alert(Kind.DATA_LOSS, "a"))), 10, 10);
+                new Alerting(List.of(alert(Kind.LAG, "a"), alert(Kind.LAG, "b"), alert(Kind.DATA_LOSS, "a"))),
+                () -> UnavailablePartitions.NONE,
+                10,
+                10);
         Exposition out = new Exposition();
 
         figures.addTo(out);
