@@ -31,4 +31,7 @@ public interface Coordinator<E> {
 
     /** Begins service after the last event of the log was applied, even if there was none: arms the timers. */
     Decision<E> loaded(long nowMs);
+
+    /** Called once when the instance is dropped, also if it never finished loading. Frees its share of the heap. */
+    default void unloaded() {}
 }

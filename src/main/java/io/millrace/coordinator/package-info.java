@@ -8,7 +8,7 @@
  * failover, as it is in Kafka: members notice and come again. Whoever runs a machine drops it, soft state included, when
  * an append fails.
  *
- * <p>Owned by one coordinator shard's worker. May depend on common only.
+ * <p>Owned by one coordinator shard's worker. May depend on common and common.memory only.
  */
 @NullMarked
 package io.millrace.coordinator;

@@ -5,8 +5,10 @@ import io.millrace.cluster.InternalTopics;
 import io.millrace.cluster.runtime.ImageListener;
 import io.millrace.common.Clock;
 import io.millrace.common.memory.HeapBudget;
+import io.millrace.common.memory.HeapUse;
 import io.millrace.config.BrokerConfig;
 import io.millrace.config.GroupConfig;
+import io.millrace.coordinator.CoordinatorHeap;
 import io.millrace.coordinator.group.GroupCoordinator;
 import io.millrace.coordinator.group.event.GroupEvent;
 import io.millrace.coordinator.group.event.GroupEventCodec;
@@ -53,14 +55,18 @@ final class GroupCoordination {
         this.timings = new ImageGroupTimings(config);
         this.streams = new ImageStreamsSettings(config);
         GroupSettings settings = settings(this.config, config.shares().maxSize(), config.maxStreamsSize());
+        CoordinatorHeap ofShards =
+                new CoordinatorHeap(heap.account(HeapUse.GROUPS), GroupCoordinator.RESERVED_PERCENT, node.clock());
         CoordinatorKind<GroupEvent> kind = new CoordinatorKind<>(
                 InternalTopics.CONSUMER_OFFSETS,
-                () -> new GroupCoordinator(settings, timings, shares.settings(), streams, topics, node.random()),
+                () -> new GroupCoordinator(
+                        settings, timings, shares.settings(), streams, topics, node.random(), ofShards),
                 new GroupEventCodec(),
                 shares.effects(new OffsetTransactionEffects(transactions)),
                 this.config.commitTimeoutMs(),
                 this.config.loadBufferBytes());
         this.hosting = hosts.of(kind);
+        hosting.reserveForFailover(ofShards);
     }
 
     private static GroupSettings settings(GroupConfig config, int maxShareSize, int maxStreamsSize) {
@@ -104,7 +110,7 @@ final class GroupCoordination {
                 alerts.rebalancesPerHour(),
                 alerts.clearMs(),
                 alerts.stalledMs());
-        return new GroupWatch(vertx, clock, service, hosting.directory(), logs, rules, raised, heap);
+        return new GroupWatch(vertx, clock, service, hosting.directory(), logs, rules, raised, heap.maxHeapBytes());
     }
 
     /** Writes markers to what {@code logs} does, but those that end commits of offsets through the coordinators of groups. */

@@ -4,8 +4,10 @@ import io.millrace.cluster.ClusterView;
 import io.millrace.cluster.InternalTopics;
 import io.millrace.cluster.runtime.ImageListener;
 import io.millrace.common.Clock;
+import io.millrace.common.memory.HeapUse;
 import io.millrace.config.BrokerConfig;
 import io.millrace.config.ShareCoordinatorConfig;
+import io.millrace.coordinator.CoordinatorHeap;
 import io.millrace.coordinator.runtime.CoordinatorHosting;
 import io.millrace.coordinator.runtime.CoordinatorKind;
 import io.millrace.coordinator.runtime.Effects;
@@ -41,6 +43,7 @@ final class ShareCoordination {
     private final ShareCoordinatorConfig config;
     private final ClusterView cluster;
     private final ShareSettings settings;
+    private final CoordinatorHeap heap;
     private final CoordinatorHosting<ShareEvent> hosting;
 
     /** Set before the first request of a client is taken. */
@@ -53,15 +56,18 @@ final class ShareCoordination {
         this.config = broker.shares();
         this.cluster = cluster;
         this.settings = new ShareSettings(broker);
+        this.heap =
+                new CoordinatorHeap(node.heap().account(HeapUse.SHARES), ShareStates.RESERVED_PERCENT, node.clock());
         int updates = config.updatesPerSnapshot();
         CoordinatorKind<ShareEvent> kind = new CoordinatorKind<>(
                 InternalTopics.SHARE_GROUP_STATE,
-                () -> new ShareStates(updates),
+                () -> new ShareStates(updates, heap),
                 new ShareEventCodec(),
                 Effects.NONE,
                 config.writeTimeoutMs(),
                 config.loadBufferBytes());
         this.hosting = hosts.of(kind);
+        hosting.reserveForFailover(heap);
     }
 
     /** To be told of images behind the hosting of partitions, in this order. */
@@ -113,7 +119,8 @@ final class ShareCoordination {
                 settings,
                 office.letters(),
                 office.alerts(),
-                office.acknowledgements());
+                office.acknowledgements(),
+                heap);
         new ShareStateTrimmer(hosting.directory(), offsets, MAX_STATE_RECORDS).start(vertx);
         return ShareService.start(services, broker.networkInstances(), config.maxSessions())
                 .await();

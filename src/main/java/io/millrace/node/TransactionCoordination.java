@@ -4,7 +4,9 @@ import io.millrace.cluster.ClusterView;
 import io.millrace.cluster.InternalTopics;
 import io.millrace.cluster.runtime.ImageListener;
 import io.millrace.common.Clock;
+import io.millrace.common.memory.HeapUse;
 import io.millrace.config.TransactionConfig;
+import io.millrace.coordinator.CoordinatorHeap;
 import io.millrace.coordinator.runtime.CoordinatorHosting;
 import io.millrace.coordinator.runtime.CoordinatorKind;
 import io.millrace.coordinator.transaction.TransactionCoordinator;
@@ -52,14 +54,17 @@ final class TransactionCoordination {
                 this.config.idExpirationMs(),
                 this.config.expiryCheckIntervalMs(),
                 PATIENCE_MS);
+        CoordinatorHeap heap = new CoordinatorHeap(
+                node.heap().account(HeapUse.TRANSACTIONS), TransactionCoordinator.RESERVED_PERCENT, node.clock());
         CoordinatorKind<TransactionEvent> kind = new CoordinatorKind<>(
                 InternalTopics.TRANSACTION_STATE,
-                () -> new TransactionCoordinator(settings),
+                () -> new TransactionCoordinator(settings, heap),
                 new TransactionEventCodec(),
                 new TransactionEffects(vertx, cluster, new RoutedTransactionMarkers(cluster, peers), producerIds),
                 COMMIT_TIMEOUT_MS,
                 this.config.loadBufferBytes());
         this.hosting = hosts.of(kind);
+        hosting.reserveForFailover(heap);
         this.service = new HostedTransactionService(hosting.directory(), cluster, producerIds);
     }
 

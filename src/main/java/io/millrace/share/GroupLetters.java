@@ -2,6 +2,7 @@ package io.millrace.share;
 
 import io.millrace.common.text.Amounts;
 import io.millrace.config.ShareConfig;
+import io.millrace.coordinator.HeapSizes;
 import io.millrace.coordinator.group.watch.GroupAlert.Kind;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -22,14 +23,9 @@ final class GroupLetters {
     private boolean flooded;
 
     /** Names of members for people, also of those that are gone. */
-    private final Map<String, String> clients = new LinkedHashMap<>() {
-        private static final long serialVersionUID = 1L;
+    private final Map<String, String> clients = new LinkedHashMap<>();
 
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<String, String> eldest) {
-            return size() > REMEMBERED_CLIENTS;
-        }
-    };
+    private long clientBytes;
 
     GroupLetters(String groupId, ShareServices services) {
         this.groupId = groupId;
@@ -37,8 +33,25 @@ final class GroupLetters {
     }
 
     void remember(String memberId, String client) {
-        clients.remove(memberId); // So that it comes last again.
+        forget(memberId); // So that it comes last again.
         clients.put(memberId, client);
+        clientBytes += sizeOf(memberId, client);
+        if (clients.size() > REMEMBERED_CLIENTS) {
+            forget(clients.keySet().iterator().next());
+        }
+    }
+
+    private void forget(String memberId) {
+        String client = clients.remove(memberId);
+        clientBytes -= client == null ? 0 : sizeOf(memberId, client);
+    }
+
+    private static long sizeOf(String memberId, String client) {
+        return HeapSizes.MAP_ENTRY + HeapSizes.of(memberId) + HeapSizes.of(client);
+    }
+
+    long heapBytes() {
+        return clientBytes;
     }
 
     /** Who a member is or was; empty when nobody knows any more. */

@@ -48,6 +48,7 @@ final class HostedShare {
     private final ShareWrites writes;
     private final ShareServices services;
     private final ShareLetters letters;
+    private final ShareHostHeap heap;
     private boolean reading;
     /** Of the latest records that were read. */
     private int bytesPerRecord = 1_000;
@@ -58,6 +59,7 @@ final class HostedShare {
         this.partition = partition;
         this.writes = writes;
         this.services = host.services();
+        this.heap = host.heap();
         this.letters = new ShareLetters(host, this, partition, writes);
     }
 
@@ -80,13 +82,19 @@ final class HostedShare {
 
     /** Where new records would be read; empty while others have to be settled first, or are being read. */
     OptionalLong end() {
-        OptionalLong next = reading ? OptionalLong.empty() : partition.nextOffset();
+        OptionalLong next = next();
         return next.isPresent() && next.getAsLong() == partition.endOffset() ? next : OptionalLong.empty();
     }
 
     /** Where the next records for somebody are; empty while nobody can have any, or others are being read. */
     OptionalLong next() {
-        return reading ? OptionalLong.empty() : partition.nextOffset();
+        OptionalLong offset = reading ? OptionalLong.empty() : partition.nextOffset();
+        boolean isNew = offset.isPresent() && offset.getAsLong() == partition.endOffset();
+        return isNew && !heap.admitsRecords(partition.runCount()) ? OptionalLong.empty() : offset;
+    }
+
+    int runCount() {
+        return partition.runCount();
     }
 
     private static FetchIsolation isolation(ShareConfig config) {
@@ -109,7 +117,7 @@ final class HostedShare {
 
     /** Gives a member what is free now; nothing when there is nothing. */
     Future<Optional<SharedRecords>> take(String memberId, ShareWishes wishes, ShareConfig config) {
-        OptionalLong next = reading ? OptionalLong.empty() : partition.nextOffset();
+        OptionalLong next = next();
         if (next.isEmpty()) {
             return Future.succeededFuture(Optional.empty());
         }

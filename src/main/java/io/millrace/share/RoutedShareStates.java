@@ -98,7 +98,7 @@ public final class RoutedShareStates implements ShareStateStore {
     private static boolean isPassing(Outcome<ShareState> outcome) {
         return outcome instanceof Outcome.Refused<ShareState> refused
                 && switch (refused.refusal().reason()) {
-                    case INVALID_REQUEST, FENCED_LEADER_EPOCH, FENCED_STATE_EPOCH -> false;
+                    case INVALID_REQUEST, FENCED_LEADER_EPOCH, FENCED_STATE_EPOCH, POLICY_VIOLATION -> false;
                     default -> true;
                 };
     }

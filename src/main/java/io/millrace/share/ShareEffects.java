@@ -2,6 +2,7 @@ package io.millrace.share;
 
 import io.millrace.common.Outcome;
 import io.millrace.common.Refusal;
+import io.millrace.common.Refusal.Reason;
 import io.millrace.coordinator.Effect;
 import io.millrace.coordinator.group.command.ForgetShares;
 import io.millrace.coordinator.group.command.InitializeShares;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /** Begins and forgets the state of partitions for the coordinators of share groups, and tells them. Thread-safe: it has no state. */
 public final class ShareEffects implements Effects {
@@ -37,36 +39,59 @@ public final class ShareEffects implements Effects {
     @Override
     public void begin(Effect effect, ServingShard shard) {
         if (effect instanceof InitializeShares initialize) {
-            each(
-                            initialize.groupId(),
-                            initialize.topics(),
-                            key -> new ShareCommand.Initialize(key, 0, ShareState.UNSET))
-                    .onSuccess(refusal -> shard.submit(
-                            new SharesInitialized(initialize.groupId(), initialize.topics(), refusal.isEmpty())));
+            initialize(initialize)
+                    .onSuccess(refusal ->
+                            shard.submit(new SharesInitialized(initialize.groupId(), initialize.topics(), refusal)));
         } else if (effect instanceof ForgetShares forget) {
-            each(forget.groupId(), forget.topics(), ShareCommand.Delete::new).onSuccess(refusal -> {
-                if (forget.answered()) {
-                    shard.submit(new SharesForgotten(forget.groupId(), forget.topics(), refusal));
-                }
-            });
+            each(keys(forget.groupId(), forget.topics()), ShareCommand.Delete::new)
+                    .map(ShareEffects::firstRefusal)
+                    .onSuccess(refusal -> {
+                        if (forget.answered()) {
+                            shard.submit(new SharesForgotten(forget.groupId(), forget.topics(), refusal));
+                        }
+                    });
         } else {
             others.begin(effect, shard);
         }
     }
 
-    /** Sends a command for each partition; the first refusal, if there is one. */
-    private Future<Optional<Refusal>> each(
-            String groupId, List<SharedTopic> topics, Function<ShareKey, ShareCommand> command) {
-        List<Future<Outcome<ShareState>>> sent = topics.stream()
+    /** If the limit of heap rejects some states, the others are deleted again: the group would never learn of them. */
+    private Future<Optional<Refusal>> initialize(InitializeShares initialize) {
+        List<ShareKey> keys = keys(initialize.groupId(), initialize.topics());
+        return each(keys, key -> new ShareCommand.Initialize(key, 0, ShareState.UNSET))
+                .compose(outcomes -> {
+                    Optional<Refusal> refusal = firstRefusal(outcomes);
+                    if (refusal.filter(why -> why.reason() == Reason.POLICY_VIOLATION)
+                            .isEmpty()) {
+                        return Future.succeededFuture(refusal);
+                    }
+                    List<ShareKey> unused = IntStream.range(0, keys.size())
+                            .filter(index -> outcomes.get(index) instanceof Outcome.Done<ShareState> done
+                                    && done.value().startOffset() == ShareState.UNSET)
+                            .mapToObj(keys::get)
+                            .toList();
+                    return each(unused, ShareCommand.Delete::new).map(refusal);
+                });
+    }
+
+    private static List<ShareKey> keys(String groupId, List<SharedTopic> topics) {
+        return topics.stream()
                 .flatMap(topic ->
                         topic.partitions().stream().map(partition -> new ShareKey(groupId, topic.topicId(), partition)))
-                .map(key -> states.get().send(command.apply(key)))
                 .toList();
-        return Future.join(sent)
-                .map(done -> sent.stream()
-                        .map(Future::result)
-                        .filter(Outcome.Refused.class::isInstance)
-                        .findFirst()
-                        .map(outcome -> ((Outcome.Refused<ShareState>) outcome).refusal()));
+    }
+
+    /** Sends a command for each partition, and returns the outcomes in the same order. */
+    private Future<List<Outcome<ShareState>>> each(List<ShareKey> keys, Function<ShareKey, ShareCommand> command) {
+        List<Future<Outcome<ShareState>>> sent =
+                keys.stream().map(key -> states.get().send(command.apply(key))).toList();
+        return Future.join(sent).map(done -> sent.stream().map(Future::result).toList());
+    }
+
+    private static Optional<Refusal> firstRefusal(List<Outcome<ShareState>> outcomes) {
+        return outcomes.stream()
+                .filter(Outcome.Refused.class::isInstance)
+                .findFirst()
+                .map(outcome -> ((Outcome.Refused<ShareState>) outcome).refusal());
     }
 }

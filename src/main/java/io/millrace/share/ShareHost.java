@@ -31,6 +31,7 @@ final class ShareHost {
     private final SharePartitions partitions;
     private final Set<ShareFetching> waiting = new LinkedHashSet<>();
     private final GroupLetters letters;
+    private final ShareHostHeap heap;
     private final Consumer<ShareHost> onQuiet;
     private boolean visited;
     private boolean lingering;
@@ -42,6 +43,7 @@ final class ShareHost {
         this.groupId = groupId;
         this.services = services;
         this.letters = new GroupLetters(groupId, services);
+        this.heap = new ShareHostHeap(groupId, services);
         this.onQuiet = onQuiet;
         this.partitions = new SharePartitions(this);
     }
@@ -52,6 +54,20 @@ final class ShareHost {
 
     GroupLetters letters() {
         return letters;
+    }
+
+    ShareHostHeap heap() {
+        return heap;
+    }
+
+    /** Reports the size of the group to the node's account. */
+    void account() {
+        heap.measure(sessions.values(), partitions, letters);
+    }
+
+    /** See {@link ShareHostHeap#admit}. */
+    Optional<Refusal> admit(ShareRequest request) {
+        return heap.admit(request, session(request.memberId()), partitions);
     }
 
     ShareServices services() {
@@ -243,5 +259,6 @@ final class ShareHost {
         partitions.stop(why);
         sessions.clear();
         letters.stop();
+        heap.release();
     }
 }

@@ -42,6 +42,15 @@ final class SharePartitions {
         this.services = host.services();
     }
 
+    /** The number of partitions that are served or being loaded. */
+    int count() {
+        return slots.size();
+    }
+
+    boolean contains(SharePlace place) {
+        return slots.containsKey(place);
+    }
+
     /** Those of which the state is known. */
     List<HostedShare> served() {
         List<HostedShare> served = new ArrayList<>(slots.size());

@@ -2,6 +2,7 @@ package io.millrace.share;
 
 import io.millrace.cluster.ClusterView;
 import io.millrace.common.Clock;
+import io.millrace.coordinator.CoordinatorHeap;
 import io.millrace.deadletter.DeadLetters;
 import io.millrace.security.access.AccessControl;
 import io.millrace.service.data.FetchService;
@@ -22,4 +23,5 @@ public record ShareServices(
         ShareSettings settings,
         DeadLetters letters,
         RaisedAlerts alerts,
-        AcknowledgementMeters acknowledgements) {}
+        AcknowledgementMeters acknowledgements,
+        CoordinatorHeap heap) {}

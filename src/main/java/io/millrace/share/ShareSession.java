@@ -44,4 +44,12 @@ final class ShareSession {
         }
         return order;
     }
+
+    int size() {
+        return places.size();
+    }
+
+    boolean contains(SharePlace place) {
+        return places.contains(place);
+    }
 }

@@ -66,7 +66,9 @@ final class ShareVerticle extends VerticleBase {
                 host.acknowledge(request.memberId(), right, request.acknowledgements());
         Future<List<SharedRecords>> fetched =
                 new ShareFetching(host, request.memberId(), right, places, wishes).begin();
+        host.account();
         return acknowledged.compose(answers -> fetched.map(records -> {
+            host.account();
             if (last) {
                 close(request.groupId(), request.memberId());
             }
@@ -82,8 +84,10 @@ final class ShareVerticle extends VerticleBase {
         ReadRight right = ReadRight.ASKED_BEFORE;
         var acknowledged = host.acknowledge(visit.memberId(), right, visit.acknowledgements());
         var fetched = new ShareFetching(host, visit.memberId(), right, visit.places(), wishes).begin();
-        return acknowledged.compose(
-                answers -> fetched.map(records -> new ShareReply(host.config().lockMs(), answers, records)));
+        return acknowledged
+                .compose(answers ->
+                        fetched.map(records -> new ShareReply(host.config().lockMs(), answers, records)))
+                .onComplete(done -> host.account());
     }
 
     long releaseAll(String groupId, SharePlace place) {
@@ -105,7 +109,10 @@ final class ShareVerticle extends VerticleBase {
                         ? done.value().reopen(offsets, times)
                         : Future.succeededFuture(
                                 new Outcome.Refused<Long>(((Outcome.Refused<HostedShare>) found).refusal())))
-                .onSuccess(done -> host.wake());
+                .onSuccess(done -> {
+                    host.account();
+                    host.wake();
+                });
     }
 
     private ShareHost host(String groupId) {
@@ -135,6 +142,10 @@ final class ShareVerticle extends VerticleBase {
             return refusal(Reason.SHARE_SESSION_NOT_FOUND, "There is no session of " + who + ": begin one.");
         }
         if (request.sessionEpoch() != ShareRequest.FINAL) {
+            Optional<Refusal> full = host.admit(request);
+            if (full.isPresent()) {
+                return full;
+            }
             if (!session.get().claim(request.sessionEpoch())) {
                 return refusal(
                         Reason.INVALID_SHARE_SESSION_EPOCH,
@@ -148,6 +159,10 @@ final class ShareVerticle extends VerticleBase {
     private Optional<Refusal> open(ShareHost host, ShareRequest request, String who) {
         if (!request.acknowledgements().isEmpty()) {
             return refusal(Reason.INVALID_REQUEST, "A session begins without acknowledgements, " + who + ".");
+        }
+        Optional<Refusal> full = host.admit(request);
+        if (full.isPresent()) {
+            return full;
         }
         if (host.session(request.memberId()).isEmpty()) {
             if (sessions.incrementAndGet() > maxSessions) {
@@ -195,6 +210,9 @@ final class ShareVerticle extends VerticleBase {
         host.settled().onComplete(done -> {
             if (host.isIdle()) {
                 hosts.remove(host.groupId(), host);
+                host.heap().release();
+            } else {
+                host.account();
             }
         });
     }

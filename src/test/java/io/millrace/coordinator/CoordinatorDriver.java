@@ -130,6 +130,7 @@ public class CoordinatorDriver<E, M extends Coordinator<E>> {
         open.clear();
         timers.clear();
         effects.clear();
+        machine.unloaded();
         machine = replayed();
         take(machine.loaded(nowMs));
     }

@@ -3,7 +3,9 @@ package io.millrace.coordinator.group;
 import io.millrace.common.Invariants;
 import io.millrace.coordinator.Command;
 import io.millrace.coordinator.Coordinator;
+import io.millrace.coordinator.CoordinatorHeap;
 import io.millrace.coordinator.Decision;
+import io.millrace.coordinator.HeapShare;
 import io.millrace.coordinator.ReplyToken;
 import io.millrace.coordinator.TimerKey;
 import io.millrace.coordinator.Turn;
@@ -21,8 +23,13 @@ import java.util.random.RandomGenerator;
 
 /** The groups of one partition of {@code __consumer_offsets}. Owned by the worker of that shard; takes {@code GroupCommand}s. */
 public final class GroupCoordinator implements Coordinator<GroupEvent> {
+    /** The part of {@code heap.groups.max.bytes} that is reserved for existing groups. */
+    public static final int RESERVED_PERCENT = 10;
+
     private final Groups groups = new Groups();
     private final GroupRouter router;
+    private final HeapShare share;
+    private final GroupHeap heap;
 
     /**
      * A coordinator without groups.
@@ -35,20 +42,25 @@ public final class GroupCoordinator implements Coordinator<GroupEvent> {
             ShareTimings shareTimings,
             StreamsSettings streams,
             TopicCatalog topics,
-            RandomGenerator random) {
+            RandomGenerator random,
+            CoordinatorHeap nodeHeap) {
+        this.share = nodeHeap.open();
+        this.heap = new GroupHeap(groups, share);
         ShareEpochs epochs = new ShareEpochs(topics);
         ShareStates shareStates = new ShareStates(groups, topics, epochs);
         ShareGroups shares =
                 new ShareGroups(groups, topics, shareTimings, settings.share().maxSize(), epochs, shareStates);
-        this.router =
-                new GroupRouter(settings, timings, groups, topics, new MemberIds(random), shares, shareStates, streams);
+        this.router = new GroupRouter(
+                settings, timings, groups, topics, new MemberIds(random), shares, shareStates, streams, share);
     }
 
     @Override
     public <R> Decision<GroupEvent> decide(Command<R> command, ReplyToken<R> replyTo, long nowMs) {
         Invariants.check(command instanceof GroupCommand, "not a command for groups: %s", command);
         Turn<GroupEvent> turn = new Turn<>(nowMs, groups::apply);
-        ((GroupCommand<R>) command).decideOn(router, replyTo, turn);
+        GroupCommand<R> ofGroups = (GroupCommand<R>) command;
+        heap.admit(ofGroups)
+                .ifPresentOrElse(full -> turn.refuse(replyTo, full), () -> ofGroups.decideOn(router, replyTo, turn));
         return finish(turn);
     }
 
@@ -62,18 +74,32 @@ public final class GroupCoordinator implements Coordinator<GroupEvent> {
     @Override
     public void apply(GroupEvent event) {
         groups.apply(event);
-        groups.drainChanged(router::changed);
+        account();
     }
 
     @Override
     public Decision<GroupEvent> loaded(long nowMs) {
         Turn<GroupEvent> turn = new Turn<>(nowMs, groups::apply);
+        share.loaded();
         router.loaded(turn);
         return finish(turn);
     }
 
+    @Override
+    public void unloaded() {
+        share.release();
+    }
+
+    private void account() {
+        groups.drainChanged(groupId -> {
+            heap.changed(groupId);
+            router.changed(groupId);
+        });
+        heap.publish();
+    }
+
     private Decision<GroupEvent> finish(Turn<GroupEvent> turn) {
-        groups.drainChanged(router::changed);
+        account();
         return turn.decision();
     }
 

@@ -2,6 +2,7 @@ package io.millrace.coordinator.group;
 
 import io.millrace.common.Refusal;
 import io.millrace.common.Refusal.Reason;
+import io.millrace.coordinator.HeapShare;
 import io.millrace.coordinator.ReplyToken;
 import io.millrace.coordinator.Turn;
 import io.millrace.coordinator.group.classic.ClassicGroup;
@@ -98,7 +99,8 @@ final class GroupRouter implements GroupDecisions {
             MemberIds memberIds,
             ShareGroups shares,
             ShareStates shareStates,
-            StreamsSettings streamsSettings) {
+            StreamsSettings streamsSettings,
+            HeapShare heap) {
         this.shares = shares;
         this.shareStates = shareStates;
         this.groups = groups;
@@ -126,7 +128,7 @@ final class GroupRouter implements GroupDecisions {
                 topics,
                 conversion,
                 new StreamsHeartbeats(settings.streams().maxSize(), streamsSettings, topics));
-        this.offsets = new OffsetDecisions(settings.offsets(), groups, groups.offsets(), topics);
+        this.offsets = new OffsetDecisions(settings.offsets(), groups, groups.offsets(), topics, heap);
         this.transactions = new OffsetTransactions(offsets, groups.offsets());
         this.expiry = new OffsetExpiry(settings.offsets(), groups, groups.offsets());
         this.queries = new GroupQueries(groups);
@@ -137,6 +139,7 @@ final class GroupRouter implements GroupDecisions {
 
     /** Updates the schedules that hold a group, which may have been created, changed or removed. */
     void changed(String groupId) {
+        shareStates.changed(groupId);
         Optional<Group> group = groups.byId(groupId);
         if (group.isPresent()) {
             expiry.changed(group.get());
@@ -341,6 +344,9 @@ final class GroupRouter implements GroupDecisions {
     }
 
     void fire(GroupTimer timer, Turn<GroupEvent> turn) {
+        if (timer instanceof GroupTimer.OfGroup ofGroup) {
+            groups.touch(ofGroup.groupId());
+        }
         if (timer instanceof GroupTimer.Session session) {
             onSessionOver(session, turn);
         } else if (timer instanceof GroupTimer.Revocation revocation) {

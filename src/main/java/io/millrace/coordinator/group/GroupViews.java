@@ -198,7 +198,7 @@ final class GroupViews {
     private static Set<String> subscription(Group group) {
         Set<String> topics = new TreeSet<>();
         if (group instanceof ConsumerGroup consumer) {
-            consumer.members().forEach(member -> topics.addAll(consumer.topics().of(member.spec())));
+            topics.addAll(consumer.topics().all());
         } else if (group instanceof StreamsGroup streams && !streams.isAbandoned()) {
             streams.topology()
                     .ifPresent(topology -> topics.addAll(topology.readers().keySet()));

@@ -6,8 +6,6 @@ import io.millrace.coordinator.group.event.ShareGroupEvent;
 import io.millrace.coordinator.group.share.ShareGroup;
 import io.millrace.coordinator.group.shared.RebalanceCause;
 import io.millrace.coordinator.group.shared.TopicCatalog;
-import java.util.SortedSet;
-import java.util.TreeSet;
 
 /**
  * Moves the epochs of share groups: with their members, and with the topics that these subscribe to. Owned by its coordinator.
@@ -28,13 +26,6 @@ final class ShareEpochs {
 
     /** Of the topics that a group subscribes to, as they are now. */
     long hash(ShareGroup group) {
-        return catalog.hashOf(subscribed(group));
-    }
-
-    /** Names of all topics that members subscribe to. */
-    static SortedSet<String> subscribed(ShareGroup group) {
-        SortedSet<String> names = new TreeSet<>();
-        group.members().forEach(member -> names.addAll(member.spec().topicNames()));
-        return names;
+        return group.subscriptions().hash(catalog);
     }
 }

@@ -141,6 +141,17 @@ final class ShareGroups {
             ShareGroupHeartbeat heartbeat,
             ReplyToken<ShareGroupHeartbeat.Reply> replyTo,
             Turn<GroupEvent> turn) {
+        Optional<Refusal> noStates = group.statesRejected(turn.nowMs());
+        if (noStates.isPresent() && group.initialized().isEmpty()) {
+            // The member could never get a record. A group that has other partitions keeps consuming those.
+            remove(
+                    group,
+                    enrolled.memberId(),
+                    RebalanceCause.wish("member " + enrolled.memberId() + " was rejected"),
+                    turn);
+            turn.refuse(replyTo, Reason.GROUP_MAX_SIZE_REACHED, noStates.get().message());
+            return;
+        }
         if (epochs.hash(group) != group.metadataHash()) {
             epochs.bump(group, RebalanceCause.wish("topics that the group consumes have changed"), turn);
         }
@@ -152,7 +163,9 @@ final class ShareGroups {
         }
         ShareMember member = group.member(enrolled.memberId()).orElseThrow();
         PartitionSet before = member.assigned();
-        PartitionSet wanted = wanted(member);
+        // Whatever makes a target outdated raises the group epoch.
+        boolean current = member.epoch() == group.targetEpoch() && group.targetEpoch() == group.groupEpoch();
+        PartitionSet wanted = current ? before : wanted(member);
         if (member.epoch() != group.targetEpoch() || !before.equals(wanted)) {
             turn.emit(new ShareGroupEvent.MemberTold(
                     group.groupId(), member.memberId(), group.targetEpoch(), member.epoch(), wanted));
@@ -181,10 +194,10 @@ final class ShareGroups {
 
     private int nextHeartbeatMs(ShareGroup group, ShareMember member) {
         int usual = timings.heartbeatIntervalMs(group.groupId());
-        boolean getsSome = member.spec().topicNames().stream()
-                .anyMatch(name -> catalog.byName(name).isPresent());
-        boolean waits =
-                group.groupEpoch() > group.targetEpoch() || (member.assigned().isEmpty() && getsSome);
+        boolean waits = group.groupEpoch() > group.targetEpoch()
+                || (member.assigned().isEmpty()
+                        && member.spec().topicNames().stream()
+                                .anyMatch(name -> catalog.byName(name).isPresent()));
         return waits ? Math.min(usual, SOON_MS) : usual;
     }
 

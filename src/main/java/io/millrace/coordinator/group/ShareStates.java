@@ -1,6 +1,7 @@
 package io.millrace.coordinator.group;
 
 import io.millrace.common.Refusal;
+import io.millrace.common.Refusal.Reason;
 import io.millrace.common.TopicId;
 import io.millrace.coordinator.ReplyToken;
 import io.millrace.coordinator.Turn;
@@ -15,7 +16,6 @@ import io.millrace.coordinator.group.event.ShareGroupEvent;
 import io.millrace.coordinator.group.event.ShareGroupEvent.SharedTopic;
 import io.millrace.coordinator.group.migration.Groups;
 import io.millrace.coordinator.group.share.ShareGroup;
-import io.millrace.coordinator.group.shared.Group;
 import io.millrace.coordinator.group.shared.RebalanceCause;
 import io.millrace.coordinator.group.shared.TopicCatalog;
 import java.util.ArrayList;
@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -36,6 +37,9 @@ final class ShareStates {
     private final Groups groups;
     private final TopicCatalog catalog;
     private final ShareEpochs epochs;
+
+    /** So that the deletion of a topic does not scan the groups of other types. */
+    private final Map<String, ShareGroup> shareGroups = new LinkedHashMap<>();
 
     /** Who waits for the end of a group; bounded by the requests in flight. */
     private final Map<String, List<ReplyToken<DeleteGroup.Reply>>> deleting = new HashMap<>();
@@ -48,19 +52,29 @@ final class ShareStates {
 
     /** Has a state begun for partitions that have none: nobody gets them before. */
     void begin(ShareGroup group, Turn<GroupEvent> turn) {
-        for (String name : ShareEpochs.subscribed(group)) {
+        if (!group.mayNeedStates(turn.nowMs())) {
+            return;
+        }
+        for (String name : group.subscriptions().names()) {
             catalog.byName(name).ifPresent(topic -> {
-                int known = Optional.ofNullable(group.initialized().get(topic.id()))
-                        .map(shared -> shared.partitions().size())
-                        .orElse(0);
-                if (known < topic.partitionCount() && group.initializing().add(topic.id())) {
-                    List<Integer> missing = IntStream.range(known, topic.partitionCount())
+                List<Integer> known = Optional.ofNullable(group.initialized().get(topic.id()))
+                        .map(SharedTopic::partitions)
+                        .orElse(List.of());
+                if (known.size() < topic.partitionCount()
+                        && group.initializing().add(topic.id())) {
+                    // An administrator may have set the offsets of any subset of the partitions.
+                    Set<Integer> present = Set.copyOf(known);
+                    List<Integer> missing = IntStream.range(0, topic.partitionCount())
+                            .filter(partition -> !present.contains(partition))
                             .boxed()
                             .toList();
                     turn.effect(
                             new InitializeShares(group.groupId(), List.of(new SharedTopic(topic.id(), name, missing))));
                 }
             });
+        }
+        if (group.initializing().isEmpty()) {
+            group.foundAllStates();
         }
     }
 
@@ -72,10 +86,13 @@ final class ShareStates {
             return;
         }
         ShareGroup group = found.get();
+        done.refusal()
+                .filter(why -> why.reason() == Reason.POLICY_VIOLATION)
+                .ifPresent(why -> group.rejectStates(why, turn.nowMs()));
         Map<TopicId, SharedTopic> all = new LinkedHashMap<>(group.initialized());
         for (SharedTopic topic : done.topics()) {
             group.initializing().remove(topic.topicId());
-            if (!done.done()) {
+            if (done.refusal().isPresent()) {
                 continue;
             }
             all.merge(topic.topicId(), topic, ShareStates::together);
@@ -129,18 +146,20 @@ final class ShareStates {
 
     /** Topics were deleted: of those nothing is kept any more. */
     void forget(Set<TopicId> deleted, Turn<GroupEvent> turn) {
-        for (Group group : List.copyOf(groups.all())) {
-            if (group instanceof ShareGroup share) {
-                List<SharedTopic> stay = new ArrayList<>(share.initialized().values());
-                List<SharedTopic> gone = stay.stream()
-                        .filter(topic -> deleted.contains(topic.topicId()))
-                        .toList();
-                if (stay.removeAll(gone)) {
-                    turn.emit(new ShareGroupEvent.StatesKept(share.groupId(), stay));
-                    turn.effect(new ForgetShares(share.groupId(), gone, false));
-                }
+        for (ShareGroup share : List.copyOf(shareGroups.values())) {
+            if (deleted.stream().anyMatch(share.initialized()::containsKey)) {
+                Map<Boolean, List<SharedTopic>> gone = share.initialized().values().stream()
+                        .collect(Collectors.partitioningBy(topic -> deleted.contains(topic.topicId())));
+                turn.emit(new ShareGroupEvent.StatesKept(share.groupId(), gone.getOrDefault(false, List.of())));
+                turn.effect(new ForgetShares(share.groupId(), gone.getOrDefault(true, List.of()), false));
             }
         }
+    }
+
+    /** Keeps the index of share groups current. */
+    void changed(String groupId) {
+        groups.share(groupId)
+                .ifPresentOrElse(group -> shareGroups.put(groupId, group), () -> shareGroups.remove(groupId));
     }
 
     /** Nothing is kept any more of what was to be forgotten; a group that waits for that goes with it. */

@@ -76,6 +76,7 @@ final class ViewQueues {
     ViewNextGroups.Reply next(ViewNextGroups command, long nowMs) {
         Optional<Set<String>> loaded = requested ? Optional.empty() : Optional.of(markLoaded());
         requested = true;
+        command.retry().forEach(groupId -> groups.byId(groupId).ifPresent(this::changed));
         Map<String, Entry> queue = queue(command.queue());
         List<GroupView> found = new ArrayList<>();
         int weight = 0;

@@ -5,6 +5,7 @@ import io.millrace.cluster.PartitionRegistration;
 import io.millrace.cluster.TopicRegistration;
 import io.millrace.cluster.runtime.ImageListener;
 import io.millrace.common.Clock;
+import io.millrace.coordinator.CoordinatorHeap;
 import io.millrace.partition.PartitionDirectory;
 import io.vertx.core.Context;
 import io.vertx.core.DeploymentOptions;
@@ -34,6 +35,7 @@ public final class CoordinatorHosting<E> implements ImageListener {
     private final CoordinatorKind<E> kind;
     private final CoordinatorDirectory<E> directory = new CoordinatorDirectory<>();
     private final List<Context> workers = new ArrayList<>();
+    private Optional<CoordinatorHeap> heap = Optional.empty();
 
     public CoordinatorHosting(
             Vertx vertx,
@@ -48,6 +50,11 @@ public final class CoordinatorHosting<E> implements ImageListener {
         this.partitions = partitions;
         this.terms = terms;
         this.kind = kind;
+    }
+
+    /** Makes a heap keep capacity for the shards that this node may have to take over; before the first image. */
+    public void reserveForFailover(CoordinatorHeap ofShards) {
+        heap = Optional.of(ofShards);
     }
 
     /** Deploys the worker verticles; before the first image. */
@@ -98,7 +105,22 @@ public final class CoordinatorHosting<E> implements ImageListener {
                 }
             }
         });
+        heap.ifPresent(ofShards ->
+                ofShards.setFailoverFactor(topic.map(registration -> failoverFactor(registration, led.size()))
+                        .orElse(1.0)));
         return tellAll(led);
+    }
+
+    /** Capped at the replication factor: a node that has just started leads few shards, and one of them may be large. */
+    private double failoverFactor(TopicRegistration topic, int led) {
+        long replicated = topic.partitions().stream()
+                .filter(partition -> partition.replicas().contains(nodeId))
+                .count();
+        int replicationFactor = topic.partitions().stream()
+                .mapToInt(partition -> partition.replicas().size())
+                .max()
+                .orElse(1);
+        return Math.max(1, Math.min(replicationFactor, (double) replicated / Math.max(1, led)));
     }
 
     private CoordinatorShard<E> newShard(int partition) {

@@ -113,7 +113,9 @@ final class LoadedShard<E> implements ServingShard {
         long nowMs = clock.nowMs();
         turn((turn, nowNanos) -> {
             while (wantsMore(turn)) {
-                Optional<TimerKey> due = timers.pollDue(nowNanos);
+                // A timer that this turn sets without a delay waits for the next one, so that commands are served
+                // between slices.
+                Optional<TimerKey> due = timers.pollDue(nowNanos - 1);
                 if (due.isEmpty()) {
                     break;
                 }
@@ -268,6 +270,7 @@ final class LoadedShard<E> implements ServingShard {
     /** Ends the service; everybody who waits is refused, and what was on its way has no effect here any more. */
     void drop(Refusal refusal) {
         dropped = true;
+        machine.unloaded();
         open.forEach(reply -> reply.refuse(refusal));
         open.clear();
     }

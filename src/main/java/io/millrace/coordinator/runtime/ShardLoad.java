@@ -10,6 +10,7 @@ import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,6 +35,9 @@ final class ShardLoad<E> {
     private final Clock clock;
     private final Loaded<E> onLoaded;
     private boolean cancelled;
+
+    /** The machine of the current attempt, until it is handed over. */
+    private @Nullable Coordinator<E> loading;
 
     /** Receives what was loaded. */
     interface Loaded<E> {
@@ -77,16 +81,27 @@ final class ShardLoad<E> {
         HostedPartition partition = open.get();
         LogReplay<E> replay =
                 new LogReplay<>(partition.log(), partition.snapshot().logEnd(), kind.codec(), kind.loadBufferBytes());
-        step(new Attempt<>(partition, kind.machines().get(), replay, clock.nowNanos()));
+        Coordinator<E> machine = kind.machines().get();
+        loading = machine;
+        step(new Attempt<>(partition, machine, replay, clock.nowNanos()));
     }
 
     /** As {@link #begin}, after a while. */
     void beginIn(long delayMs) {
+        dropAttempt();
         vertx.setTimer(delayMs, ignored -> begin());
     }
 
     void cancel() {
         cancelled = true;
+        dropAttempt();
+    }
+
+    private void dropAttempt() {
+        if (loading != null) {
+            loading.unloaded();
+            loading = null;
+        }
     }
 
     private boolean servesThisTerm(HostedPartition partition) {
@@ -144,6 +159,7 @@ final class ShardLoad<E> {
                     (clock.nowNanos() - attempt.beganNanos()) / 1_000_000);
         }
         attempt.replay().passedOver().report();
+        loading = null;
         onLoaded.accept(attempt.machine(), attempt.partition(), attempt.replay().endOffset());
     }
 }

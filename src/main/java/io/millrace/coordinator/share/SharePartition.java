@@ -220,6 +220,11 @@ public final class SharePartition {
         return settled;
     }
 
+    /** The number of ranges of records in the same state. Memory grows with it. */
+    public int runCount() {
+        return records.runs().size();
+    }
+
     /** Whether there are so many holes that no more may be made. */
     public boolean isFull() {
         return records.runs().size() >= MAX_RUNS;

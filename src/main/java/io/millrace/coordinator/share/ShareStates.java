@@ -4,13 +4,17 @@ import io.millrace.common.Invariants;
 import io.millrace.common.Refusal.Reason;
 import io.millrace.coordinator.Command;
 import io.millrace.coordinator.Coordinator;
+import io.millrace.coordinator.CoordinatorHeap;
 import io.millrace.coordinator.Decision;
+import io.millrace.coordinator.HeapShare;
+import io.millrace.coordinator.HeapSizes;
 import io.millrace.coordinator.ReplyToken;
 import io.millrace.coordinator.TimerKey;
 import io.millrace.coordinator.Turn;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -18,7 +22,17 @@ import java.util.Optional;
  * ShareCommand}s of the leaders of the data, and fences those that are not leaders any more.
  */
 public final class ShareStates implements Coordinator<ShareEvent> {
+    /** The part of {@code heap.shares.max.bytes} that is reserved for the sessions and records of existing share partitions. */
+    public static final int RESERVED_PERCENT = 50;
+
+    /** A share partition without its group ID and its runs. */
+    private static final int SHARE_BYTES = 240;
+
+    private static final int RUN_BYTES = 120;
+
     private final int updatesPerSnapshot;
+    private final HeapShare heap;
+    private long heapBytes;
     private final Map<ShareKey, StoredShare> shares = new LinkedHashMap<>();
 
     /**
@@ -26,7 +40,8 @@ public final class ShareStates implements Coordinator<ShareEvent> {
      *
      * @param updatesPerSnapshot records with changes only between two with the whole state of a partition
      */
-    public ShareStates(int updatesPerSnapshot) {
+    public ShareStates(int updatesPerSnapshot, CoordinatorHeap nodeHeap) {
+        this.heap = nodeHeap.open();
         this.updatesPerSnapshot = updatesPerSnapshot;
     }
 
@@ -61,6 +76,14 @@ public final class ShareStates implements Coordinator<ShareEvent> {
         }
         if (known.isPresent() && command.startOffset() == ShareState.UNSET) {
             turn.answer(to, known.get().state().withoutRuns()); // Said twice; what was settled since stays.
+            return;
+        }
+        if (known.isEmpty() && !heap.admits(CoordinatorHeap.Growth.NEW, heapBytes(command.key(), 0))) {
+            turn.refuse(
+                    to,
+                    heap.reject(
+                            Reason.POLICY_VIOLATION,
+                            "create share partitions for group " + command.key().groupId()));
             return;
         }
         ShareState state = new ShareState(
@@ -107,13 +130,16 @@ public final class ShareStates implements Coordinator<ShareEvent> {
     private Decision<ShareEvent> write(Checkpoint checkpoint, ReplyToken<Checkpoint.Reply> to, long nowMs) {
         Turn<ShareEvent> turn = new Turn<>(nowMs, this::apply);
         List<ShareKey> due = shares.entrySet().stream()
-                .filter(share -> share.getValue().checkpoint() != checkpoint.round())
+                .takeWhile(share -> share.getValue().checkpoint() != checkpoint.round())
                 .limit(checkpoint.limit() + 1L)
                 .map(Map.Entry::getKey)
                 .toList();
         due.stream().limit(checkpoint.limit()).forEach(key -> {
             snapshot(key, turn);
-            find(key).ifPresent(share -> share.writtenIn(checkpoint.round()));
+            // Moved to the end, so that the next slice does not scan what is written.
+            StoredShare written = Objects.requireNonNull(shares.remove(key));
+            written.writtenIn(checkpoint.round());
+            shares.put(key, written);
         });
         turn.answer(to, new Checkpoint.Reply(due.size() > checkpoint.limit()));
         return turn.decision();
@@ -173,6 +199,7 @@ public final class ShareStates implements Coordinator<ShareEvent> {
 
     @Override
     public void apply(ShareEvent event) {
+        heapBytes -= heapBytes(event.key());
         if (event instanceof ShareEvent.Snapshot snapshot) {
             shares.put(snapshot.key(), new StoredShare(snapshot));
         } else if (event instanceof ShareEvent.Update update) {
@@ -181,10 +208,27 @@ public final class ShareStates implements Coordinator<ShareEvent> {
         } else {
             shares.remove(event.key());
         }
+        heapBytes += heapBytes(event.key());
+        heap.resize(heapBytes);
+    }
+
+    private long heapBytes(ShareKey key) {
+        StoredShare share = shares.get(key);
+        return share == null ? 0 : heapBytes(key, share.runCount());
+    }
+
+    private static long heapBytes(ShareKey key, int runs) {
+        return SHARE_BYTES + HeapSizes.of(key.groupId()) + (long) runs * RUN_BYTES;
+    }
+
+    @Override
+    public void unloaded() {
+        heap.release();
     }
 
     @Override
     public Decision<ShareEvent> loaded(long nowMs) {
+        heap.loaded();
         return new Turn<>(nowMs, this::apply).decision();
     }
 }

@@ -44,6 +44,10 @@ final class StoredShare {
         }
     }
 
+    int runCount() {
+        return runs.size();
+    }
+
     int stateEpoch() {
         return stateEpoch;
     }

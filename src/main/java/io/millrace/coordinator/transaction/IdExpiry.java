@@ -26,7 +26,10 @@ final class IdExpiry {
 
     void run(Turn<TransactionEvent> turn) {
         List<String> expired = transactions.all().entrySet().stream()
-                .filter(entry -> isExpired(entry.getValue(), turn.nowMs()))
+                // A timestamp in the future, after the clock was set back, must not hide the IDs after it.
+                .filter(entry -> entry.getValue().updatedMs() <= turn.nowMs())
+                .takeWhile(entry -> turn.nowMs() - entry.getValue().updatedMs() >= settings.idExpirationMs())
+                .filter(entry -> entry.getValue().state().isAtRest())
                 .limit(SLICE)
                 .map(Map.Entry::getKey)
                 .toList();
@@ -36,9 +39,5 @@ final class IdExpiry {
         } else {
             turn.schedule(new TransactionTimer.Expiry(), 0);
         }
-    }
-
-    private boolean isExpired(Transaction transaction, long nowMs) {
-        return transaction.state().isAtRest() && nowMs - transaction.updatedMs() >= settings.idExpirationMs();
     }
 }

@@ -3,6 +3,8 @@ package io.millrace.coordinator.transaction;
 import io.millrace.common.Refusal;
 import io.millrace.common.Refusal.Reason;
 import io.millrace.common.TopicPartition;
+import io.millrace.coordinator.CoordinatorHeap;
+import io.millrace.coordinator.HeapShare;
 import io.millrace.coordinator.ReplyToken;
 import io.millrace.coordinator.Turn;
 import java.util.Collection;
@@ -19,10 +21,12 @@ final class PartitionAdmission {
 
     private final Transactions transactions;
     private final Waiting waiting;
+    private final HeapShare heap;
 
-    PartitionAdmission(Transactions transactions, Waiting waiting) {
+    PartitionAdmission(Transactions transactions, Waiting waiting, HeapShare heap) {
         this.transactions = transactions;
         this.waiting = waiting;
+        this.heap = heap;
     }
 
     void add(AddPartitions command, ReplyToken<AddPartitions.Reply> replyTo, Turn<TransactionEvent> turn) {
@@ -67,6 +71,12 @@ final class PartitionAdmission {
             Transaction extended = transaction.with(command.partitions(), command.clientVersion(), turn.nowMs());
             if (sizeBytes(extended.partitions()) > MAX_PARTITIONS_BYTES) {
                 turn.refuse(replyTo, TransactionRefusals.tooLarge(id));
+                return;
+            }
+            long bytes = Transactions.heapBytes(id, extended);
+            if (!heap.admits(CoordinatorHeap.Growth.RESIZE, bytes - Transactions.heapBytes(id, transaction))) {
+                turn.refuse(
+                        replyTo, heap.reject(Reason.POLICY_VIOLATION, "add partitions to the transaction of " + id));
                 return;
             }
             turn.emit(new TransactionEvent.Stored(id, extended));

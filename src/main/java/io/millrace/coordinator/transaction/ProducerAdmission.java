@@ -1,5 +1,8 @@
 package io.millrace.coordinator.transaction;
 
+import io.millrace.common.Refusal.Reason;
+import io.millrace.coordinator.CoordinatorHeap;
+import io.millrace.coordinator.HeapShare;
 import io.millrace.coordinator.ReplyToken;
 import io.millrace.coordinator.Turn;
 import java.util.Optional;
@@ -14,13 +17,19 @@ final class ProducerAdmission {
     private final Transactions transactions;
     private final TransactionEnding ending;
     private final Waiting waiting;
+    private final HeapShare heap;
 
     ProducerAdmission(
-            TransactionSettings settings, Transactions transactions, TransactionEnding ending, Waiting waiting) {
+            TransactionSettings settings,
+            Transactions transactions,
+            TransactionEnding ending,
+            Waiting waiting,
+            HeapShare heap) {
         this.settings = settings;
         this.transactions = transactions;
         this.ending = ending;
         this.waiting = waiting;
+        this.heap = heap;
     }
 
     void init(InitProducer command, ReplyToken<InitProducer.Reply> replyTo, Turn<TransactionEvent> turn) {
@@ -31,9 +40,7 @@ final class ProducerAdmission {
         }
         Optional<Transaction> known = transactions.find(id);
         if (known.isEmpty()) {
-            ProducerIdentity producer = ProducerIdentity.first(command.freshProducerId());
-            turn.emit(new TransactionEvent.Stored(id, Transaction.first(producer, command.timeoutMs(), turn.nowMs())));
-            turn.answer(replyTo, new InitProducer.Reply(producer));
+            create(command, replyTo, turn);
             return;
         }
         Transaction transaction = known.get();
@@ -54,6 +61,18 @@ final class ProducerAdmission {
                         OptionalLong.of(command.freshProducerId()),
                         turn);
             }
+        }
+    }
+
+    private void create(InitProducer command, ReplyToken<InitProducer.Reply> replyTo, Turn<TransactionEvent> turn) {
+        String id = command.transactionalId();
+        Transaction first =
+                Transaction.first(ProducerIdentity.first(command.freshProducerId()), command.timeoutMs(), turn.nowMs());
+        if (heap.admits(CoordinatorHeap.Growth.NEW, Transactions.heapBytes(id, first))) {
+            turn.emit(new TransactionEvent.Stored(id, first));
+            turn.answer(replyTo, new InitProducer.Reply(first.producer()));
+        } else {
+            turn.refuse(replyTo, heap.reject(Reason.POLICY_VIOLATION, "create transactional ID " + id));
         }
     }
 

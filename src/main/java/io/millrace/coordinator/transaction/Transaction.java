@@ -36,9 +36,11 @@ public record Transaction(
             Comparator.comparing(TopicPartition::topic).thenComparingInt(TopicPartition::partition);
 
     private static final long NEVER = -1;
+    private static final NavigableSet<TopicPartition> NO_PARTITIONS =
+            Collections.unmodifiableNavigableSet(new TreeSet<>(ORDER));
 
     public Transaction {
-        partitions = Collections.unmodifiableNavigableSet(sorted(partitions));
+        partitions = partitions.isEmpty() ? NO_PARTITIONS : Collections.unmodifiableNavigableSet(sorted(partitions));
     }
 
     private static NavigableSet<TopicPartition> sorted(Collection<TopicPartition> partitions) {

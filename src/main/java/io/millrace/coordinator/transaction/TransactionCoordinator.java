@@ -3,7 +3,9 @@ package io.millrace.coordinator.transaction;
 import io.millrace.common.Invariants;
 import io.millrace.coordinator.Command;
 import io.millrace.coordinator.Coordinator;
+import io.millrace.coordinator.CoordinatorHeap;
 import io.millrace.coordinator.Decision;
+import io.millrace.coordinator.HeapShare;
 import io.millrace.coordinator.ReplyToken;
 import io.millrace.coordinator.TimerKey;
 import io.millrace.coordinator.Turn;
@@ -13,11 +15,16 @@ import io.millrace.coordinator.Turn;
  * TransactionCommand}s.
  */
 public final class TransactionCoordinator implements Coordinator<TransactionEvent> {
+    /** The part of {@code heap.transactions.max.bytes} that is reserved for the transactions of existing IDs. */
+    public static final int RESERVED_PERCENT = 25;
+
     private final Transactions transactions = new Transactions();
     private final TransactionRouter router;
+    private final HeapShare heap;
 
-    public TransactionCoordinator(TransactionSettings settings) {
-        this.router = new TransactionRouter(settings, transactions);
+    public TransactionCoordinator(TransactionSettings settings, CoordinatorHeap nodeHeap) {
+        this.heap = nodeHeap.open();
+        this.router = new TransactionRouter(settings, transactions, heap);
     }
 
     @Override
@@ -38,11 +45,18 @@ public final class TransactionCoordinator implements Coordinator<TransactionEven
     @Override
     public void apply(TransactionEvent event) {
         transactions.apply(event);
+        heap.resize(transactions.heapBytes());
+    }
+
+    @Override
+    public void unloaded() {
+        heap.release();
     }
 
     @Override
     public Decision<TransactionEvent> loaded(long nowMs) {
         Turn<TransactionEvent> turn = new Turn<>(nowMs, this::apply);
+        heap.loaded();
         router.loaded(turn);
         return turn.decision();
     }

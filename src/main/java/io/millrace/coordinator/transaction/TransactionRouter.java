@@ -1,5 +1,6 @@
 package io.millrace.coordinator.transaction;
 
+import io.millrace.coordinator.HeapShare;
 import io.millrace.coordinator.ReplyToken;
 import io.millrace.coordinator.Turn;
 import java.util.List;
@@ -15,12 +16,12 @@ final class TransactionRouter implements TransactionDecisions {
     private final TransactionTimeouts timeouts;
     private final IdExpiry expiry;
 
-    TransactionRouter(TransactionSettings settings, Transactions transactions) {
+    TransactionRouter(TransactionSettings settings, Transactions transactions, HeapShare heap) {
         this.transactions = transactions;
         this.waiting = new Waiting(settings.patienceMs());
         this.ending = new TransactionEnding(transactions, waiting);
-        this.producers = new ProducerAdmission(settings, transactions, ending, waiting);
-        this.partitions = new PartitionAdmission(transactions, waiting);
+        this.producers = new ProducerAdmission(settings, transactions, ending, waiting, heap);
+        this.partitions = new PartitionAdmission(transactions, waiting, heap);
         this.ends = new EndRequests(transactions, ending, waiting);
         this.timeouts = new TransactionTimeouts(transactions, ending);
         this.expiry = new IdExpiry(settings, transactions);

@@ -1,7 +1,10 @@
 package io.millrace.coordinator.transaction;
 
+import io.millrace.common.TopicPartition;
+import io.millrace.coordinator.HeapSizes;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
@@ -12,23 +15,51 @@ import java.util.Optional;
  * soft, because Kafka's records have no place for it: a request that is sent again over a failover is taken for a zombie's.
  */
 final class Transactions {
-    private final Map<String, Transaction> byId = new HashMap<>();
+    /** An ID without its string, with the identity that its producer had before. */
+    private static final int ID_BYTES = 240;
+
+    /** The set of partitions and the timer of an open transaction. */
+    private static final int OPEN_BYTES = 250;
+
+    private static final int PARTITION_BYTES = 64;
+
+    /** In the order of their last change, so that the IDs that expire next are first. */
+    private final Map<String, Transaction> byId = new LinkedHashMap<>();
+
     private final Map<String, ProducerIdentity> superseded = new HashMap<>();
 
+    private long heapBytes;
+
     void apply(TransactionEvent event) {
+        String id = event.transactionalId();
+        Transaction before = byId.remove(id);
+        heapBytes -= before == null ? 0 : heapBytes(id, before);
         if (event instanceof TransactionEvent.Stored stored) {
-            byId.put(stored.transactionalId(), stored.transaction());
+            byId.put(id, stored.transaction());
+            heapBytes += heapBytes(id, stored.transaction());
         } else {
-            byId.remove(event.transactionalId());
-            superseded.remove(event.transactionalId());
+            superseded.remove(id);
         }
+    }
+
+    /** The estimated heap of one ID. Its string counts twice, because the two maps get it from different requests. */
+    static long heapBytes(String transactionalId, Transaction transaction) {
+        long bytes = ID_BYTES + 2 * HeapSizes.of(transactionalId);
+        for (TopicPartition partition : transaction.partitions()) {
+            bytes += PARTITION_BYTES + HeapSizes.of(partition.topic());
+        }
+        return transaction.partitions().isEmpty() ? bytes : bytes + OPEN_BYTES + HeapSizes.of(transactionalId);
+    }
+
+    long heapBytes() {
+        return heapBytes;
     }
 
     Optional<Transaction> find(String transactionalId) {
         return Optional.ofNullable(byId.get(transactionalId));
     }
 
-    /** All of them, as they are now and will be. */
+    /** All of them, least recently changed first; a view. */
     Map<String, Transaction> all() {
         return Collections.unmodifiableMap(byId);
     }

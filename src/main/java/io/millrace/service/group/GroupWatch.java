@@ -2,13 +2,10 @@ package io.millrace.service.group;
 
 import io.millrace.common.Clock;
 import io.millrace.common.Outcome;
-import io.millrace.common.memory.HeapBudget;
-import io.millrace.common.memory.HeapUse;
 import io.millrace.coordinator.group.command.RebalanceHistory;
 import io.millrace.coordinator.group.command.ViewGroups;
 import io.millrace.coordinator.group.command.ViewGroups.GroupView;
 import io.millrace.coordinator.group.command.ViewGroups.PositionView;
-import io.millrace.coordinator.group.command.ViewNextGroups;
 import io.millrace.coordinator.group.event.GroupEvent;
 import io.millrace.coordinator.group.watch.AlertRules;
 import io.millrace.coordinator.group.watch.GroupAlert;
@@ -25,7 +22,6 @@ import io.vertx.core.Promise;
 import io.vertx.core.ThreadingModel;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.ContextInternal;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -59,7 +55,7 @@ public final class GroupWatch implements GroupInsight {
     private final RaisedAlerts raised;
     private final long maxTrackedWeight;
     private final MonitoredGroups monitored;
-    private final Map<ViewNextGroups.Queue, Integer> nextShards = new EnumMap<>(ViewNextGroups.Queue.class);
+    private final WatchRound.Carried carried = new WatchRound.Carried();
     private final Promise<Context> worker = Promise.promise();
 
     private volatile List<GroupAlert> alerts = List.of();
@@ -76,7 +72,7 @@ public final class GroupWatch implements GroupInsight {
             LogViews logs,
             AlertRules rules,
             RaisedAlerts raised,
-            HeapBudget heap) {
+            long maxHeapBytes) {
         this.raised = raised;
         this.vertx = vertx;
         this.clock = clock;
@@ -84,9 +80,8 @@ public final class GroupWatch implements GroupInsight {
         this.shards = shards;
         this.logs = logs;
         this.events = new GroupEvents(vertx.eventBus());
-        this.maxTrackedWeight = heap.maxHeapBytes() / HEAP_BYTES_PER_TRACKED_PARTITION;
-        this.monitored =
-                new MonitoredGroups(rules, maxTrackedWeight, heap.account(HeapUse.GROUPS)::add, events::rebalance);
+        this.maxTrackedWeight = maxHeapBytes / HEAP_BYTES_PER_TRACKED_PARTITION;
+        this.monitored = new MonitoredGroups(rules, maxTrackedWeight, events::rebalance);
     }
 
     /** Starts the rounds and serves other nodes; returns at once, because a node can run without either. */
@@ -132,7 +127,7 @@ public final class GroupWatch implements GroupInsight {
     private Future<Void> runRound() {
         monitored.beginRound(clock.nowMs());
         int budget = (int) Math.min(maxTrackedWeight, MAX_ROUND_BUDGET);
-        return new WatchRound(++round, budget, shards.all(), nextShards, monitored, this::lags, this::isAtWork).run();
+        return new WatchRound(++round, budget, shards.all(), carried, monitored, this::lags, logs).run();
     }
 
     private Future<List<GroupLag>> lags(List<GroupView> views) {
@@ -142,13 +137,6 @@ public final class GroupWatch implements GroupInsight {
                 .map(around -> views.stream()
                         .map(view -> GroupLag.of(view, around, clock.nowMs()))
                         .toList());
-    }
-
-    /** A group that works at the source of a mirror is watched there. */
-    private boolean isAtWork(GroupLag look) {
-        return look.partitions().isEmpty()
-                || !look.view().members().isEmpty()
-                || look.partitions().stream().anyMatch(partition -> !logs.isMirror(partition.partition()));
     }
 
     private void publish() {

@@ -18,17 +18,24 @@ import java.util.Set;
  * one volatile reference.
  */
 public final class ImageTopicCatalog implements TopicCatalog, ImageListener {
-    private volatile Topics topics = new Topics(Map.of(), Map.of(), Map.of());
+    private volatile Topics topics = new Topics(0, Map.of(), Map.of(), Map.of());
 
     private record Topics(
+            long version,
             Map<String, TopicRegistration> byName,
             Map<TopicId, TopicRegistration> byId,
             Map<Integer, BrokerRegistration> brokers) {}
 
     @Override
     public Future<Void> onImage(ClusterImage previous, ClusterImage current) {
-        topics = new Topics(current.topicsByName(), current.topicsById(), current.brokers());
+        Topics before = topics;
+        topics = new Topics(before.version() + 1, current.topicsByName(), current.topicsById(), current.brokers());
         return Future.succeededFuture();
+    }
+
+    @Override
+    public long version() {
+        return topics.version();
     }
 
     @Override

@@ -83,6 +83,13 @@ public final class LogViews {
         });
     }
 
+    boolean exists(TopicPartition partition) {
+        return cluster.image()
+                .topic(partition.topic())
+                .flatMap(topic -> topic.partition(partition.partition()))
+                .isPresent();
+    }
+
     /** Whether the records of a partition come from another cluster. */
     boolean isMirror(TopicPartition partition) {
         ClusterImage image = cluster.image();

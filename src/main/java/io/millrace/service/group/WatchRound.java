@@ -10,13 +10,15 @@ import io.millrace.coordinator.group.watch.GroupLag;
 import io.millrace.coordinator.group.watch.MonitoredGroups;
 import io.millrace.coordinator.runtime.CoordinatorShard;
 import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.Predicate;
 
 /**
  * One round of {@link GroupWatch}: takes groups from the queues of the shards, a page at a time, until each queue is empty or has
@@ -33,37 +35,50 @@ final class WatchRound {
     private final long round;
     private final int budget;
     private final List<CoordinatorShard<GroupEvent>> shards;
-    private final Map<Queue, Integer> nextShards;
+    private final Carried carried;
     private final MonitoredGroups monitored;
     private final Function<List<GroupView>, Future<List<GroupLag>>> lags;
-    private final Predicate<GroupLag> alerting;
+    private final LogViews logs;
     private final Map<Integer, Set<Queue>> due = new HashMap<>();
     private final Map<String, Paged> page = new LinkedHashMap<>();
     private int pageWeight;
+
+    /**
+     * What one round passes to the next.
+     *
+     * @param nextShards for each queue, the index of the shard to begin with, so that no shard starves
+     * @param retries by shard, the groups for which a leader did not respond. An idle group would keep that result for a long time
+     */
+    record Carried(Map<Queue, Integer> nextShards, Map<Integer, List<String>> retries) {
+
+        Carried() {
+            this(new EnumMap<>(Queue.class), new HashMap<>());
+        }
+    }
 
     private record Paged(int shard, GroupView view) {}
 
     /**
      * Prepares a round.
      *
-     * @param nextShards for each queue, the index of the shard to begin with. Updated for the next round, so that no shard starves
+     *
      * @param lags looks up the lags of groups, and returns them in the same order
      */
     WatchRound(
             long round,
             int budget,
             List<CoordinatorShard<GroupEvent>> shards,
-            Map<Queue, Integer> nextShards,
+            Carried carried,
             MonitoredGroups monitored,
             Function<List<GroupView>, Future<List<GroupLag>>> lags,
-            Predicate<GroupLag> alerting) {
+            LogViews logs) {
         this.round = round;
         this.budget = budget;
         this.shards = shards;
-        this.nextShards = nextShards;
+        this.carried = carried;
         this.monitored = monitored;
         this.lags = lags;
-        this.alerting = alerting;
+        this.logs = logs;
     }
 
     Future<Void> run() {
@@ -74,13 +89,13 @@ final class WatchRound {
     }
 
     private Future<Void> take(Queue queue, int queueBudget) {
-        int first = nextShards.getOrDefault(queue, 0);
+        int first = carried.nextShards().getOrDefault(queue, 0);
         Future<Integer> left = Future.succeededFuture(queueBudget);
         for (int step = 0; step < shards.size(); step++) {
             int index = (first + step) % shards.size();
             left = left.compose(weight -> {
                 if (weight > 0) {
-                    nextShards.put(queue, index + 1);
+                    carried.nextShards().put(queue, index + 1);
                 }
                 return take(queue, shards.get(index), weight);
             });
@@ -95,7 +110,9 @@ final class WatchRound {
         if (known != null && (weightLeft <= 0 || !known.contains(queue))) {
             return Future.succeededFuture(weightLeft);
         }
-        return shard.submit(new ViewNextGroups(round, queue, Math.min(weightLeft, PAGE_WEIGHT - pageWeight)))
+        List<String> retry =
+                known == null ? Objects.requireNonNullElse(carried.retries().remove(partition), List.of()) : List.of();
+        return shard.submit(new ViewNextGroups(round, queue, Math.min(weightLeft, PAGE_WEIGHT - pageWeight), retry))
                 .compose(outcome -> {
                     int left = weightLeft - accept(partition, outcome);
                     Future<Void> room = pageWeight >= PAGE_WEIGHT ? flush() : Future.succeededFuture();
@@ -139,9 +156,26 @@ final class WatchRound {
         pageWeight = 0;
         return lags.apply(full.stream().map(Paged::view).toList()).map(found -> {
             for (int index = 0; index < full.size(); index++) {
-                monitored.observe(full.get(index).shard(), found.get(index), alerting.test(found.get(index)));
+                observe(full.get(index).shard(), found.get(index));
             }
             return null;
         });
+    }
+
+    private void observe(int shard, GroupLag group) {
+        monitored.observe(shard, group, isAtWork(group));
+        if (group.partitions().stream()
+                .anyMatch(partition -> partition.log().isEmpty() && logs.exists(partition.partition()))) {
+            carried.retries()
+                    .computeIfAbsent(shard, unused -> new ArrayList<>())
+                    .add(group.groupId());
+        }
+    }
+
+    /** A group that works at the source of a mirror is watched there. */
+    private boolean isAtWork(GroupLag look) {
+        return look.partitions().isEmpty()
+                || !look.view().members().isEmpty()
+                || look.partitions().stream().anyMatch(partition -> !logs.isMirror(partition.partition()));
     }
 }

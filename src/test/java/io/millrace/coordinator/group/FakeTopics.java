@@ -11,6 +11,7 @@ import java.util.Optional;
 final class FakeTopics implements TopicCatalog {
     private final Map<String, Topic> topics = new LinkedHashMap<>();
     private long created;
+    private long version;
 
     static FakeTopics none() {
         return new FakeTopics();
@@ -18,12 +19,19 @@ final class FakeTopics implements TopicCatalog {
 
     FakeTopics with(String name, int partitionCount) {
         TopicId id = byName(name).map(Topic::id).orElseGet(() -> new TopicId(7, ++created));
+        version++;
         topics.put(name, new Topic(id, name, partitionCount));
         return this;
     }
 
     void remove(String name) {
+        version++;
         topics.remove(name);
+    }
+
+    @Override
+    public long version() {
+        return version;
     }
 
     @Override

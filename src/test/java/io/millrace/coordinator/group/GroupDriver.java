@@ -1,8 +1,10 @@
 package io.millrace.coordinator.group;
 
 import io.millrace.coordinator.CoordinatorDriver;
+import io.millrace.coordinator.CoordinatorHeap;
 import io.millrace.coordinator.EncodedEvent;
 import io.millrace.coordinator.Framing;
+import io.millrace.coordinator.TestHeap;
 import io.millrace.coordinator.group.command.VerifyTransaction;
 import io.millrace.coordinator.group.event.GroupEvent;
 import io.millrace.coordinator.group.event.GroupEventCodec;
@@ -35,6 +37,26 @@ final class GroupDriver extends CoordinatorDriver<GroupEvent, GroupCoordinator> 
             StreamsSettings streams,
             TopicCatalog topics,
             Random random) {
+        this(settings, timings, streams, topics, random, TestHeap.unlimited());
+    }
+
+    GroupDriver(TopicCatalog topics, CoordinatorHeap heap) {
+        this(
+                GroupSettings.DEFAULTS,
+                ConsumerTimings.same(SESSION_TIMEOUT_MS, HEARTBEAT_INTERVAL_MS, 1_000),
+                group -> StreamsRules.DEFAULTS,
+                topics,
+                new Random(1),
+                heap);
+    }
+
+    private GroupDriver(
+            GroupSettings settings,
+            ConsumerTimings timings,
+            StreamsSettings streams,
+            TopicCatalog topics,
+            Random random,
+            CoordinatorHeap heap) {
         super(
                 () -> new GroupCoordinator(
                         settings,
@@ -42,7 +64,8 @@ final class GroupDriver extends CoordinatorDriver<GroupEvent, GroupCoordinator> 
                         ShareTimings.same(SESSION_TIMEOUT_MS, HEARTBEAT_INTERVAL_MS, 1_000),
                         streams,
                         topics,
-                        random),
+                        random,
+                        heap),
                 GroupDriver::throughTheLog);
     }
 

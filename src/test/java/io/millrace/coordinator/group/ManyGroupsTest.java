@@ -46,7 +46,8 @@ class ManyGroupsTest {
     }
 
     private ViewNextGroups.Reply next(Queue queue, int maxWeight) {
-        return driver.send(new ViewNextGroups(++round, queue, maxWeight)).reply();
+        return driver.send(new ViewNextGroups(++round, queue, maxWeight, List.of()))
+                .reply();
     }
 
     private static List<String> ids(ViewNextGroups.Reply reply) {
@@ -64,6 +65,17 @@ class ManyGroupsTest {
         assertThat(ids(next(Queue.CHANGED, Integer.MAX_VALUE))).isEmpty();
         assertThat(ids(next(Queue.ACTIVE, Integer.MAX_VALUE))).containsExactly(ConsumerClient.GROUP);
         assertThat(ids(next(Queue.ACTIVE, Integer.MAX_VALUE))).containsExactly(ConsumerClient.GROUP);
+    }
+
+    @Test
+    void monitorsAnIdleGroupAgainWhoseLagWasUnknown() {
+        next(Queue.CHANGED, Integer.MAX_VALUE);
+
+        ViewNextGroups.Reply reply = driver.send(
+                        new ViewNextGroups(++round, Queue.CHANGED, 1_000, List.of("old-9", "deleted")))
+                .reply();
+
+        assertThat(ids(reply)).containsExactly("old-9");
     }
 
     @Test

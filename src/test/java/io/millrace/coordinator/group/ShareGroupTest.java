@@ -2,11 +2,13 @@ package io.millrace.coordinator.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.millrace.common.Refusal;
 import io.millrace.common.Refusal.Reason;
 import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.CoordinatorDriver.Pending;
 import io.millrace.coordinator.Effect;
+import io.millrace.coordinator.group.command.ChangeShares;
 import io.millrace.coordinator.group.command.ConsumerGroupDescribe;
 import io.millrace.coordinator.group.command.DeleteGroup;
 import io.millrace.coordinator.group.command.ForgetPartitions;
@@ -20,6 +22,7 @@ import io.millrace.coordinator.group.command.ShareGroupHeartbeat;
 import io.millrace.coordinator.group.command.SharesForgotten;
 import io.millrace.coordinator.group.command.SharesInitialized;
 import io.millrace.coordinator.group.event.ClientIdentity;
+import io.millrace.coordinator.group.event.ShareGroupEvent.SharedTopic;
 import io.millrace.coordinator.group.shared.GroupSettings;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,7 +53,10 @@ class ShareGroupTest {
         driver.effects().clear();
         for (Effect effect : effects) {
             if (effect instanceof InitializeShares initialize) {
-                driver.send(new SharesInitialized(initialize.groupId(), initialize.topics(), well));
+                driver.send(new SharesInitialized(
+                        initialize.groupId(),
+                        initialize.topics(),
+                        well ? Optional.empty() : Optional.of(new Refusal(Reason.TIMED_OUT, "timed out"))));
             } else if (effect instanceof ForgetShares forget) {
                 driver.send(new SharesForgotten(forget.groupId(), forget.topics(), Optional.empty()));
             }
@@ -254,5 +260,18 @@ class ShareGroupTest {
                 .isEmpty();
         driver.advanceMs(1_000);
         assertThat(count(heartbeat("a", 0, "orders").reply())).isZero();
+    }
+
+    @Test
+    void createsTheStatesThatAnAdministratorLeftOut() {
+        TopicId orders = topics.byName("orders").orElseThrow().id();
+        driver.send(new ChangeShares(GROUP, List.of(new SharedTopic(orders, "orders", List.of(1))), List.of()))
+                .reply();
+
+        heartbeat("m-1", 0, "orders").reply();
+
+        assertThat(carryOut(true))
+                .containsExactly(
+                        new InitializeShares(GROUP, List.of(new SharedTopic(orders, "orders", List.of(0, 2)))));
     }
 }

@@ -1,7 +1,9 @@
 package io.millrace.coordinator.share;
 
 import io.millrace.coordinator.CoordinatorDriver;
+import io.millrace.coordinator.CoordinatorHeap;
 import io.millrace.coordinator.EncodedEvent;
+import io.millrace.coordinator.TestHeap;
 
 /** The stored states of share groups, run by hand. Owned by one test. */
 final class ShareDriver extends CoordinatorDriver<ShareEvent, ShareStates> {
@@ -10,7 +12,11 @@ final class ShareDriver extends CoordinatorDriver<ShareEvent, ShareStates> {
     private static final ShareEventCodec CODEC = new ShareEventCodec();
 
     ShareDriver() {
-        super(() -> new ShareStates(UPDATES_PER_SNAPSHOT), ShareDriver::throughTheLog);
+        this(TestHeap.unlimited());
+    }
+
+    ShareDriver(CoordinatorHeap heap) {
+        super(() -> new ShareStates(UPDATES_PER_SNAPSHOT, heap), ShareDriver::throughTheLog);
     }
 
     private static ShareEvent throughTheLog(ShareEvent event) {

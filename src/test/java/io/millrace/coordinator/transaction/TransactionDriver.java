@@ -2,8 +2,10 @@ package io.millrace.coordinator.transaction;
 
 import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.CoordinatorDriver;
+import io.millrace.coordinator.CoordinatorHeap;
 import io.millrace.coordinator.Effect;
 import io.millrace.coordinator.EncodedEvent;
+import io.millrace.coordinator.TestHeap;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -17,7 +19,11 @@ final class TransactionDriver extends CoordinatorDriver<TransactionEvent, Transa
     private long freshProducerId = 1_000;
 
     TransactionDriver() {
-        super(() -> new TransactionCoordinator(SETTINGS), TransactionDriver::throughTheLog);
+        this(TestHeap.unlimited());
+    }
+
+    TransactionDriver(CoordinatorHeap heap) {
+        super(() -> new TransactionCoordinator(SETTINGS, heap), TransactionDriver::throughTheLog);
     }
 
     private static TransactionEvent throughTheLog(TransactionEvent event) {

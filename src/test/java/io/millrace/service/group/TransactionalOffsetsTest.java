@@ -12,6 +12,7 @@ import io.millrace.common.Refusal;
 import io.millrace.common.SystemClock;
 import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
+import io.millrace.coordinator.TestHeap;
 import io.millrace.coordinator.group.GroupCoordinator;
 import io.millrace.coordinator.group.command.GroupCommand;
 import io.millrace.coordinator.group.command.OffsetCommit;
@@ -76,7 +77,8 @@ class TransactionalOffsetsTest {
                         ShareTimings.same(45_000, 5_000, 0),
                         groupId -> StreamsRules.DEFAULTS,
                         new ImageTopicCatalog(),
-                        new Random(1)),
+                        new Random(1),
+                        TestHeap.unlimited()),
                 new GroupEventCodec(),
                 new OffsetTransactionEffects(node.transactions),
                 10_000,

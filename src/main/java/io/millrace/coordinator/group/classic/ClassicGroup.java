@@ -4,6 +4,8 @@ import io.millrace.common.Invariants;
 import io.millrace.common.Outcome;
 import io.millrace.common.Refusal;
 import io.millrace.common.Refusal.Reason;
+import io.millrace.coordinator.HeapSizes;
+import io.millrace.coordinator.group.command.JoinGroup;
 import io.millrace.coordinator.group.command.OffsetCommit;
 import io.millrace.coordinator.group.command.OffsetFetch;
 import io.millrace.coordinator.group.event.ClassicGroupSnapshot;
@@ -12,10 +14,12 @@ import io.millrace.coordinator.group.event.GroupEvent;
 import io.millrace.coordinator.group.event.MemberProtocol;
 import io.millrace.coordinator.group.event.OpaqueBytes;
 import io.millrace.coordinator.group.shared.Group;
+import io.millrace.coordinator.group.shared.GroupSizes;
 import io.millrace.coordinator.group.shared.RebalanceLog;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -41,6 +45,7 @@ public final class ClassicGroup implements Group {
     private long emptySinceMs = -1;
 
     private Optional<Set<String>> subscribedTopics = Optional.empty();
+    private long subscribedBytes;
     private @Nullable InitialRebalanceDelay initialDelay;
 
     public ClassicGroup(String groupId) {
@@ -53,10 +58,41 @@ public final class ClassicGroup implements Group {
         generationId = snapshot.generationId();
         protocolName = snapshot.protocolName().orElse("");
         members.restore(snapshot.members(), protocolName, snapshot.leaderId().orElse(""));
-        subscribedTopics = ConsumerSubscription.topicsOf(protocolType, protocolName, members.all());
+        readSubscriptions();
         state = members.isEmpty() ? GroupState.EMPTY : GroupState.STABLE;
         emptySinceMs = snapshot.stateTimestampMs();
         initialDelay = null;
+    }
+
+    private void readSubscriptions() {
+        subscribedTopics = ConsumerSubscription.topicsOf(protocolType, protocolName, members.all());
+        subscribedBytes = HeapSizes.of(subscribedTopics())
+                + (long) subscribedTopics().size() * (HeapSizes.MAP_ENTRY + GroupSizes.TOPIC_IN_SUMMARY);
+    }
+
+    @Override
+    public long heapBytes() {
+        return GroupSizes.ofGroup(groupId)
+                + HeapSizes.of(protocolType)
+                + members.heapBytes()
+                + subscribedBytes
+                + history.heapBytes();
+    }
+
+    /** The size of the member that a join would update or replace; empty if the join is a new member's. */
+    public OptionalLong sizeOfJoining(JoinGroup join) {
+        return members.byId(join.memberId())
+                .or(() -> join.groupInstanceId().flatMap(members::byInstance))
+                .map(member -> OptionalLong.of(member.heapBytes() - GroupSizes.of(member.assignment())))
+                .orElse(OptionalLong.empty());
+    }
+
+    /** The bytes by which the group grows if it stores these assignments. */
+    public long growthByAssignments(Map<String, OpaqueBytes> assignments) {
+        return members.all().stream()
+                .mapToLong(member -> GroupSizes.of(assignments.getOrDefault(member.id(), OpaqueBytes.EMPTY))
+                        - GroupSizes.of(member.assignment()))
+                .sum();
     }
 
     /** The group as it is to be stored, with these assignments by member id. */
@@ -94,7 +130,7 @@ public final class ClassicGroup implements Group {
     void beginGeneration() {
         generationId++;
         protocolName = ProtocolVotes.winner(members.all());
-        subscribedTopics = ConsumerSubscription.topicsOf(protocolType, protocolName, members.all());
+        readSubscriptions();
         members.pendingSyncs().clear();
         members.all().forEach(member -> members.pendingSyncs().add(member.id()));
         initialDelay = null;

@@ -96,7 +96,7 @@ public final class ClassicJoin {
         if (incarnation.isPresent()) {
             staticReplacement.rejoin(group, incarnation.get(), memberId, join, replyTo, turn);
         } else if (join.groupInstanceId().isEmpty() && join.memberIdRequired()) {
-            group.members().pendingJoins().add(memberId);
+            group.members().addPending(memberId);
             turn.schedule(new GroupTimer.Session(group.groupId(), memberId), join.sessionTimeoutMs());
             turn.answer(replyTo, new JoinGroup.MemberIdAssigned(memberId));
         } else {
@@ -152,7 +152,7 @@ public final class ClassicJoin {
             turn.answer(replyTo, ClassicRebalance.joined(group, member, false));
             return;
         }
-        member.update(join);
+        group.members().update(member, join);
         member.park(replyTo, turn);
         String what = unchanged ? " joined again" : " changed its subscription";
         rebalance.membershipChanged(group, because("member " + member.id() + what, join), turn);

@@ -13,6 +13,7 @@ import io.millrace.coordinator.group.event.ConsumerMemberSpec;
 import io.millrace.coordinator.group.event.GroupEvent;
 import io.millrace.coordinator.group.event.MemberProtocol;
 import io.millrace.coordinator.group.event.OpaqueBytes;
+import io.millrace.coordinator.group.shared.GroupSizes;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -103,6 +104,7 @@ public final class ClassicMember {
         protocols = join.protocols();
     }
 
+    /** Only while the member is in no group, which has counted its size. */
     public void assign(OpaqueBytes newAssignment) {
         assignment = newAssignment;
     }
@@ -231,5 +233,11 @@ public final class ClassicMember {
                 sessionTimeoutMs,
                 subscription(protocolName),
                 withAssignment);
+    }
+
+    long heapBytes() {
+        return GroupSizes.ofMember(id, instanceId, client)
+                + GroupSizes.ofProtocols(protocols)
+                + GroupSizes.of(assignment);
     }
 }

@@ -1,7 +1,9 @@
 package io.millrace.coordinator.group.classic;
 
 import io.millrace.common.Invariants;
+import io.millrace.coordinator.group.command.JoinGroup;
 import io.millrace.coordinator.group.event.ClassicGroupSnapshot;
+import io.millrace.coordinator.group.shared.GroupSizes;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -24,6 +26,7 @@ public final class ClassicMembers {
     private final Set<String> pendingJoins = new HashSet<>();
     private final Set<String> pendingSyncs = new HashSet<>();
     private String leaderId = "";
+    private long heapBytes;
 
     void add(ClassicMember member) {
         Invariants.check(byId.put(member.id(), member) == null, "%s is a member already", member.id());
@@ -31,14 +34,33 @@ public final class ClassicMembers {
             String other = idsByInstance.put(instanceId, member.id());
             Invariants.check(other == null, "instance %s is a member twice", instanceId);
         });
-        pendingJoins.remove(member.id());
+        heapBytes += member.heapBytes();
+        removePending(member.id());
         if (leaderId.isEmpty()) {
             leaderId = member.id();
         }
     }
 
+    void update(ClassicMember member, JoinGroup join) {
+        heapBytes -= member.heapBytes();
+        member.update(join);
+        heapBytes += member.heapBytes();
+    }
+
+    void addPending(String memberId) {
+        heapBytes += pendingJoins.add(memberId) ? GroupSizes.ofPendingMember(memberId) : 0;
+    }
+
+    void removePending(String memberId) {
+        heapBytes -= pendingJoins.remove(memberId) ? GroupSizes.ofPendingMember(memberId) : 0;
+    }
+
+    long heapBytes() {
+        return heapBytes;
+    }
+
     void remove(ClassicMember member) {
-        byId.remove(member.id());
+        heapBytes -= byId.remove(member.id()) == null ? 0 : member.heapBytes();
         member.instanceId().ifPresent(idsByInstance::remove);
         pendingSyncs.remove(member.id());
         if (leaderId.equals(member.id())) {
@@ -63,6 +85,7 @@ public final class ClassicMembers {
     /** Takes over the members of a stored generation; those that are here already stay as they are. */
     void restore(List<ClassicGroupSnapshot.Member> stored, String protocolName, String newLeaderId) {
         Map<String, ClassicMember> before = Map.copyOf(byId);
+        before.values().forEach(member -> heapBytes -= member.heapBytes());
         byId.clear();
         idsByInstance.clear();
         for (ClassicGroupSnapshot.Member snapshot : stored) {
@@ -131,9 +154,9 @@ public final class ClassicMembers {
         return leaderId.equals(member.id());
     }
 
-    /** Ids that were given to somebody who has not joined with them yet. */
+    /** Ids that were given to somebody who has not joined with them yet; a view. */
     public Set<String> pendingJoins() {
-        return pendingJoins;
+        return Collections.unmodifiableSet(pendingJoins);
     }
 
     /** Members of this generation that have not asked for their assignment yet. */

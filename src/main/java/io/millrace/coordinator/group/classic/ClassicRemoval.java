@@ -32,7 +32,7 @@ public final class ClassicRemoval {
 
     /** Forgets a member id that nobody has joined with. */
     void removePending(ClassicGroup group, String memberId, Turn<GroupEvent> turn) {
-        group.members().pendingJoins().remove(memberId);
+        group.members().removePending(memberId);
         turn.cancel(new GroupTimer.Session(group.groupId(), memberId));
         rebalance.completeIfEverybodyJoined(group, turn);
     }

@@ -1,17 +1,19 @@
 package io.millrace.coordinator.group.command;
 
+import io.millrace.common.Refusal;
 import io.millrace.coordinator.ReplyToken;
 import io.millrace.coordinator.Turn;
 import io.millrace.coordinator.group.event.GroupEvent;
 import io.millrace.coordinator.group.event.ShareGroupEvent.SharedTopic;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * What came of {@link InitializeShares}. Immutable.
  *
- * @param done whether there is a state for all of these partitions, so that members may get them; else they are tried again
+ * @param refusal empty if all of these partitions have a state, so that members may get them; else they are tried again
  */
-public record SharesInitialized(String groupId, List<SharedTopic> topics, boolean done)
+public record SharesInitialized(String groupId, List<SharedTopic> topics, Optional<Refusal> refusal)
         implements GroupCommand<SharesInitialized.Reply> {
     public record Reply() {}
 

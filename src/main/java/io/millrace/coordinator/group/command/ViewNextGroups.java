@@ -14,8 +14,10 @@ import java.util.Set;
  *
  * @param round a group is returned at most once in a round
  * @param maxWeight the response ends with the group that reaches this {@linkplain GroupView#weight weight}
+ * @param retry groups whose lag could not be determined. They are treated as changed
  */
-public record ViewNextGroups(long round, Queue queue, int maxWeight) implements GroupCommand<ViewNextGroups.Reply> {
+public record ViewNextGroups(long round, Queue queue, int maxWeight, List<String> retry)
+        implements GroupCommand<ViewNextGroups.Reply> {
 
     /** The queues, most urgent first. */
     public enum Queue {

@@ -159,8 +159,8 @@ public final class ConsumerEnrolment {
     }
 
     private void raiseEpoch(ConsumerGroup group, Turn<GroupEvent> turn) {
-        group.topics().refresh(group.members(), catalog, turn.nowMs());
-        long hash = group.topics().metadataHash(group.members(), catalog);
+        group.topics().refresh(catalog, turn.nowMs());
+        long hash = group.topics().metadataHash(catalog);
         turn.emit(new ConsumerGroupEvent.GroupEpoch(group.groupId(), group.nextEpoch(), hash));
     }
 

@@ -16,12 +16,12 @@ import io.millrace.coordinator.group.event.MemberPhase;
 import io.millrace.coordinator.group.event.MemberProgress;
 import io.millrace.coordinator.group.shared.Departures;
 import io.millrace.coordinator.group.shared.Group;
+import io.millrace.coordinator.group.shared.GroupSizes;
+import io.millrace.coordinator.group.shared.MemberTable;
 import io.millrace.coordinator.group.shared.RebalanceLog;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,6 +37,11 @@ import java.util.function.UnaryOperator;
  * and each member's epoch follows that. A partition is held by at most one member.
  */
 public final class ConsumerGroup implements Group {
+    /** The collections that a classic group does not have. */
+    private static final int EXTRA_BYTES = 300;
+
+    private static final int DEPARTURES_WHEN_SHEDDING = 2;
+
     /** A member of which only a part was read so far, in a log that was compacted. */
     private static final ConsumerMemberSpec UNSPECIFIED = new ConsumerMemberSpec(
             Optional.empty(),
@@ -49,7 +54,7 @@ public final class ConsumerGroup implements Group {
             Optional.empty());
 
     private final String groupId;
-    private final Map<String, ConsumerMember> members = new LinkedHashMap<>();
+    private final MemberTable<ConsumerMember> members = new MemberTable<>(ConsumerMember::heapBytes);
     private final Map<String, String> idsByInstance = new HashMap<>();
     private final Map<TopicId, Map<Integer, String>> holders = new HashMap<>();
     private final RebalanceLog history = new RebalanceLog();
@@ -92,17 +97,19 @@ public final class ConsumerGroup implements Group {
         } else if (event instanceof ConsumerGroupEvent.MemberForgotten member) {
             remove(member.memberId());
         } else if (event instanceof ConsumerGroupEvent.MemberTargetForgotten target) {
-            members.computeIfPresent(target.memberId(), (id, member) -> member.with(PartitionSet.EMPTY));
+            members.update(target.memberId(), member -> member.with(PartitionSet.EMPTY));
         } else if (event instanceof ConsumerGroupEvent.MemberProgressForgotten progress) {
             release(progress.memberId());
-            members.computeIfPresent(progress.memberId(), (id, member) -> member.with(MemberProgress.NEW));
+            members.update(progress.memberId(), member -> member.with(MemberProgress.NEW));
         }
     }
 
     private void specify(ConsumerGroupEvent.MemberSpecified event) {
-        Optional.ofNullable(members.get(event.memberId()))
-                .flatMap(before -> before.spec().instanceId())
-                .ifPresent(idsByInstance::remove);
+        topics.add(event.spec());
+        member(event.memberId()).map(ConsumerMember::spec).ifPresent(before -> {
+            topics.remove(before);
+            before.instanceId().ifPresent(idsByInstance::remove);
+        });
         memberOrNew(event.memberId(), member -> member.with(event.spec()));
         event.spec().instanceId().ifPresent(instanceId -> idsByInstance.put(instanceId, event.memberId()));
     }
@@ -120,18 +127,20 @@ public final class ConsumerGroup implements Group {
         release(memberId);
         awaited.remove(memberId);
         lastHeardMs.remove(memberId);
-        Optional.ofNullable(members.remove(memberId))
-                .flatMap(member -> member.spec().instanceId())
-                .ifPresent(instanceId -> idsByInstance.remove(instanceId, memberId));
+        members.remove(memberId).map(ConsumerMember::spec).ifPresent(spec -> {
+            topics.remove(spec);
+            spec.instanceId().ifPresent(instanceId -> idsByInstance.remove(instanceId, memberId));
+        });
     }
 
     private void release(String memberId) {
-        Optional.ofNullable(members.get(memberId))
-                .ifPresent(member -> member.progress()
-                        .held()
-                        .byTopic()
-                        .forEach((topic, partitions) -> partitions.forEach(partition ->
-                                holders.getOrDefault(topic, new HashMap<>()).remove(partition, memberId))));
+        PartitionSet held =
+                member(memberId).map(member -> member.progress().held()).orElse(PartitionSet.EMPTY);
+        held.byTopic()
+                .forEach((topic, partitions) -> holders.computeIfPresent(topic, (same, ofTopic) -> {
+                    partitions.forEach(partition -> ofTopic.remove(partition, memberId));
+                    return ofTopic.isEmpty() ? null : ofTopic;
+                }));
     }
 
     private void memberOrNew(String memberId, UnaryOperator<ConsumerMember> change) {
@@ -152,13 +161,13 @@ public final class ConsumerGroup implements Group {
         return Optional.ofNullable(members.get(memberId));
     }
 
-    Optional<ConsumerMember> staticMember(String instanceId) {
+    public Optional<ConsumerMember> staticMember(String instanceId) {
         return Optional.ofNullable(idsByInstance.get(instanceId)).flatMap(this::member);
     }
 
     /** Everybody; a view. */
     public Collection<ConsumerMember> members() {
-        return Collections.unmodifiableCollection(members.values());
+        return members.values();
     }
 
     /** Members of the classic protocol that have to join again or to ask for their assignment; soft, and to be changed. */
@@ -237,7 +246,7 @@ public final class ConsumerGroup implements Group {
 
     @Override
     public boolean isSubscribedTo(String topic) {
-        return members.values().stream().anyMatch(member -> topics.includes(member.spec(), topic));
+        return topics.includes(topic);
     }
 
     @Override
@@ -312,5 +321,21 @@ public final class ConsumerGroup implements Group {
     @Override
     public RebalanceLog history() {
         return history;
+    }
+
+    @Override
+    public long heapBytes() {
+        return GroupSizes.ofGroup(groupId)
+                + EXTRA_BYTES
+                + members.heapBytes()
+                + topics.heapBytes()
+                + departures.heapBytes()
+                + history.heapBytes();
+    }
+
+    @Override
+    public void shed() {
+        history.shed();
+        departures.keepLatest(DEPARTURES_WHEN_SHEDDING);
     }
 }

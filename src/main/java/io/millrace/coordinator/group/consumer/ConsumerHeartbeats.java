@@ -60,8 +60,8 @@ public final class ConsumerHeartbeats {
     /** Makes a new target if one is due, and lets a member that has just been heard of take its next step. */
     public ConsumerMember proceed(
             ConsumerGroup group, ConsumerMember enrolled, Optional<PartitionSet> owned, Turn<GroupEvent> turn) {
-        group.topics().refresh(group.members(), catalog, turn.nowMs());
-        if (group.topics().metadataHash(group.members(), catalog) != group.metadataHash()) {
+        group.topics().refresh(catalog, turn.nowMs());
+        if (group.topics().metadataHash(catalog) != group.metadataHash()) {
             enrolment.bump(group, RebalanceCause.wish("topics that the group consumes have changed"), turn);
         }
         if (group.isTargetDue(turn.nowMs(), timings.assignmentIntervalMs(group.groupId()))) {
@@ -80,7 +80,7 @@ public final class ConsumerHeartbeats {
             ConsumerSessions.watchRevocation(group, member.with(next), turn);
         }
         sessions.start(group, member, turn);
-        if (group.isSettled()) {
+        if (group.history().isRebalancing() && group.isSettled()) {
             group.history().finish(group.groupEpoch(), group.members().size(), turn.nowMs());
         }
         return member.with(next);

@@ -1,8 +1,10 @@
 package io.millrace.coordinator.group.consumer;
 
+import io.millrace.coordinator.HeapSizes;
 import io.millrace.coordinator.group.assignor.PartitionSet;
 import io.millrace.coordinator.group.event.ConsumerMemberSpec;
 import io.millrace.coordinator.group.event.MemberProgress;
+import io.millrace.coordinator.group.shared.GroupSizes;
 
 /**
  * A member of a consumer group. Immutable.
@@ -20,5 +22,23 @@ public record ConsumerMember(String memberId, ConsumerMemberSpec spec, MemberPro
 
     ConsumerMember with(PartitionSet newTarget) {
         return new ConsumerMember(memberId, spec, progress, newTarget);
+    }
+
+    /** Partitions that it holds also have an assignment epoch, and an entry in the group's index of holders. */
+    long heapBytes() {
+        return specBytes()
+                + GroupSizes.of(target)
+                + 3 * (GroupSizes.of(progress.assigned()) + GroupSizes.of(progress.pendingRevocation()));
+    }
+
+    /** The size without partitions. */
+    public long specBytes() {
+        return GroupSizes.ofMember(memberId, spec.instanceId(), spec.client())
+                + HeapSizes.of(spec.rackId())
+                + HeapSizes.of(spec.topicNames())
+                + HeapSizes.of(spec.topicRegex())
+                + spec.classic()
+                        .map(classic -> GroupSizes.ofProtocols(classic.protocols()))
+                        .orElse(0L);
     }
 }

@@ -1,16 +1,17 @@
 package io.millrace.coordinator.group.consumer;
 
 import com.google.re2j.Pattern;
+import io.millrace.coordinator.HeapSizes;
 import io.millrace.coordinator.group.event.ConsumerMemberSpec;
+import io.millrace.coordinator.group.shared.Subscriptions;
 import io.millrace.coordinator.group.shared.TopicCatalog;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Which topics the members of one consumer group mean. Names mean themselves; regular expressions (RE2/J, whose effort is
@@ -20,47 +21,81 @@ public final class SubscribedTopics {
     /** For how long topics that are new may go unnoticed by a regular expression, at least. */
     public static final int MATCHES_KEPT_MS = 10_000;
 
+    private static final int EXPRESSION_BYTES = 400;
+
+    /** The names that members subscribe to, and those that their expressions have matched. */
+    private final Subscriptions names = new Subscriptions();
+
+    /** The number of members with each expression. */
+    private final Map<String, Integer> expressions = new HashMap<>();
+
+    private final Set<String> unmatched = new HashSet<>();
     private final Map<String, Set<String>> matches = new HashMap<>();
+    private long matchCount;
     /** What those may see who brought an expression; all of them share what it finds, as in Kafka. */
     private final Map<String, Predicate<String>> limits = new HashMap<>();
 
     private long matchedMs;
 
+    void add(ConsumerMemberSpec member) {
+        names.add(member.topicNames());
+        member.topicRegex().ifPresent(regex -> {
+            if (expressions.merge(regex, 1, Integer::sum) == 1) {
+                unmatched.add(regex);
+            }
+        });
+    }
+
+    void remove(ConsumerMemberSpec member) {
+        names.remove(member.topicNames());
+        member.topicRegex().ifPresent(regex -> {
+            if (expressions.computeIfPresent(regex, (same, count) -> count == 1 ? null : count - 1) == null) {
+                unmatched.remove(regex);
+                forgetMatches(matches.remove(regex));
+            }
+        });
+    }
+
+    private void forgetMatches(@Nullable Set<String> matched) {
+        if (matched != null) {
+            names.remove(matched);
+            matchCount -= matched.size();
+        }
+    }
+
     /** An expression finds only these topics from its next matching on. */
     void limit(String regex, Predicate<String> visible) {
+        if (limits.size() > 2 * expressions.size()) {
+            limits.keySet().retainAll(expressions.keySet());
+        }
         limits.put(regex, visible);
     }
 
-    /** Whether a member means a topic; an expression that was not matched yet may mean any. */
-    boolean includes(ConsumerMemberSpec member, String topic) {
-        return member.topicNames().contains(topic)
-                || member.topicRegex()
-                        .map(regex -> !matches.containsKey(regex)
-                                || matches.getOrDefault(regex, Set.of()).contains(topic))
-                        .orElse(false);
+    /** Whether any member means a topic; an expression that was not matched yet may mean any. */
+    boolean includes(String topic) {
+        return names.contains(topic) || !unmatched.isEmpty();
     }
 
     /** Names of the topics that a member means, by names that may not exist and by expressions as last matched. */
     public Set<String> of(ConsumerMemberSpec member) {
-        Set<String> names = new TreeSet<>(member.topicNames());
-        member.topicRegex().ifPresent(regex -> names.addAll(matches.getOrDefault(regex, Set.of())));
-        return names;
+        Set<String> ofMember = new TreeSet<>(member.topicNames());
+        member.topicRegex().ifPresent(regex -> ofMember.addAll(matches.getOrDefault(regex, Set.of())));
+        return ofMember;
     }
 
     /** Matches the expressions again that are new, or all of them when the last time is long ago. */
-    void refresh(Collection<ConsumerMember> members, TopicCatalog catalog, long nowMs) {
-        Set<String> expressions = new HashSet<>();
-        members.forEach(member -> member.spec().topicRegex().ifPresent(expressions::add));
+    void refresh(TopicCatalog catalog, long nowMs) {
         if (nowMs - matchedMs >= MATCHES_KEPT_MS) {
-            matches.clear();
+            unmatched.addAll(expressions.keySet());
             matchedMs = nowMs;
         }
-        matches.keySet().retainAll(expressions);
-        expressions.forEach(regex -> matches.computeIfAbsent(
-                regex, unused -> match(regex, catalog, limits.getOrDefault(regex, topic -> true))));
-        if (limits.size() > 2 * matches.size() + 1) {
-            limits.keySet().retainAll(expressions);
+        for (String regex : unmatched) {
+            Set<String> matched = match(regex, catalog, limits.getOrDefault(regex, topic -> true));
+            names.add(matched);
+            matchCount += matched.size();
+            forgetMatches(matches.put(regex, matched));
         }
+        unmatched.clear();
     }
 
     private static Set<String> match(String regex, TopicCatalog catalog, Predicate<String> visible) {
@@ -75,9 +110,16 @@ public final class SubscribedTopics {
     }
 
     /** A number that changes when a topic that somebody means comes, goes, is made anew or grows; 0 without topics. */
-    long metadataHash(Collection<ConsumerMember> members, TopicCatalog catalog) {
-        SortedSet<String> names = new TreeSet<>();
-        members.forEach(member -> names.addAll(of(member.spec())));
-        return catalog.hashOf(names);
+    long metadataHash(TopicCatalog catalog) {
+        return names.hash(catalog);
+    }
+
+    /** The names that members subscribe to or that their expressions have matched; a view. */
+    public Set<String> all() {
+        return names.names();
+    }
+
+    long heapBytes() {
+        return names.heapBytes() + matchCount * HeapSizes.MAP_ENTRY + (long) expressions.size() * EXPRESSION_BYTES;
     }
 }

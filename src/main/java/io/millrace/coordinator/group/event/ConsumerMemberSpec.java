@@ -21,7 +21,7 @@ public record ConsumerMemberSpec(
         Optional<String> serverAssignor,
         Optional<ClassicMemberMetadata> classic) {
     public ConsumerMemberSpec {
-        topicNames = List.copyOf(new TreeSet<>(topicNames));
+        topicNames = List.copyOf(isSortedSet(topicNames) ? topicNames : new TreeSet<>(topicNames));
         topicRegex = topicRegex.filter(regex -> !regex.isEmpty());
     }
 
@@ -31,5 +31,15 @@ public record ConsumerMemberSpec(
                 || !topicRegex.equals(next.topicRegex)
                 || !rackId.equals(next.rackId)
                 || !serverAssignor.equals(next.serverAssignor);
+    }
+
+    /** Every heartbeat makes a spec, normally from the names of the previous one. */
+    private static boolean isSortedSet(List<String> names) {
+        for (int index = 1; index < names.size(); index++) {
+            if (names.get(index - 1).compareTo(names.get(index)) >= 0) {
+                return false;
+            }
+        }
+        return true;
     }
 }

@@ -142,6 +142,23 @@ public final class CommittedOffsets {
         return pending.of(groupId, partition);
     }
 
+    boolean contains(String groupId, TopicPartition partition) {
+        OffsetTable table = committed.get(groupId);
+        return table != null && table.contains(partition);
+    }
+
+    /** See {@link OffsetTable#growth}. */
+    long growth(String groupId, TopicPartition partition, long extraBytes) {
+        OffsetTable table = committed.get(groupId);
+        return table == null ? OffsetTable.ROW_ESTIMATE_BYTES + extraBytes : table.growth(partition, extraBytes);
+    }
+
+    /** The estimated heap that the committed offsets of a group hold. */
+    long heapBytes(String groupId) {
+        OffsetTable table = committed.get(groupId);
+        return table == null ? 0 : table.heapBytes();
+    }
+
     /** The estimated heap that all offsets of the shard hold. */
     public long heapBytes() {
         return tableBytes + (long) committed.size() * HeapSizes.MAP_ENTRY + topics.heapBytes() + pending.heapBytes();

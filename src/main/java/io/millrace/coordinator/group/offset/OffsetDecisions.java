@@ -4,6 +4,7 @@ import io.millrace.common.Refusal;
 import io.millrace.common.Refusal.Reason;
 import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
+import io.millrace.coordinator.HeapShare;
 import io.millrace.coordinator.ReplyToken;
 import io.millrace.coordinator.Turn;
 import io.millrace.coordinator.group.command.DeleteGroup;
@@ -29,13 +30,19 @@ public final class OffsetDecisions {
     private final GroupLookup groups;
     private final CommittedOffsets offsets;
     private final TopicCatalog topics;
+    private final HeapShare heap;
 
     public OffsetDecisions(
-            GroupSettings.Offsets settings, GroupLookup groups, CommittedOffsets offsets, TopicCatalog topics) {
+            GroupSettings.Offsets settings,
+            GroupLookup groups,
+            CommittedOffsets offsets,
+            TopicCatalog topics,
+            HeapShare heap) {
         this.settings = settings;
         this.groups = groups;
         this.offsets = offsets;
         this.topics = topics;
+        this.heap = heap;
     }
 
     public void commit(OffsetCommit commit, ReplyToken<OffsetCommit.Reply> replyTo, Turn<GroupEvent> turn) {
@@ -46,11 +53,13 @@ public final class OffsetDecisions {
             turn.refuse(replyTo, refusal.get());
             return;
         }
+        OffsetAdmission admission = new OffsetAdmission(commit, group, offsets, heap);
         List<OffsetCommit.StoredPosition> stored =
                 new ArrayList<>(commit.positions().size());
         for (OffsetCommit.Position position : commit.positions()) {
-            Optional<Refusal> stale =
-                    admitTopic(position).or(() -> group.flatMap(known -> known.admitPosition(commit, position)));
+            Optional<Refusal> stale = admitTopic(position)
+                    .or(() -> group.flatMap(known -> known.admitPosition(commit, position)))
+                    .or(() -> admission.refusalOf(position));
             stored.add(new OffsetCommit.StoredPosition(
                     position.partition(), stale.isPresent() ? stale : store(commit, position, turn)));
         }

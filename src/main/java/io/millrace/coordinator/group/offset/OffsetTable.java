@@ -4,6 +4,7 @@ import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.HeapSizes;
 import io.millrace.coordinator.group.event.CommittedOffset;
+import io.millrace.coordinator.group.shared.GroupSizes;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -49,6 +50,9 @@ final class OffsetTable {
     private int size;
     private long extraBytes;
 
+    /** The rows whose topic is not that of the row before. At least the number of topics, and normally equal to it. */
+    private int topicRuns;
+
     /** The fields that most commits leave empty. */
     private record Extra(String metadata, Optional<Long> expireTimestampMs) {
 
@@ -72,7 +76,7 @@ final class OffsetTable {
             row = append(partition, offset.topicId());
         } else if (!topics[row].id().equals(offset.topicId())) {
             refs.release(topics[row]);
-            topics[row] = refs.retain(partition.topic(), offset.topicId());
+            setTopic(row, refs.retain(partition.topic(), offset.topicId()));
         }
         numbers[row * COLUMNS + PARTITION_AND_EPOCH] =
                 (long) partition.partition() << Integer.SIZE | Integer.toUnsignedLong(offset.leaderEpoch());
@@ -89,6 +93,7 @@ final class OffsetTable {
         }
         int row = size++;
         topics[row] = refs.retain(partition.topic(), topicId);
+        topicRuns += startsRun(row);
         numbers[row * COLUMNS + PARTITION_AND_EPOCH] = (long) partition.partition() << Integer.SIZE;
         link(row);
         return row;
@@ -102,10 +107,11 @@ final class OffsetTable {
         unlink(row);
         refs.release(topics[row]);
         setExtra(row, null);
+        topicRuns -= startsRun(size - 1);
         int last = --size;
         if (row != last) {
             unlink(last);
-            topics[row] = topics[last];
+            setTopic(row, topics[last]);
             System.arraycopy(numbers, last * COLUMNS, numbers, row * COLUMNS, COLUMNS);
             setExtra(row, extraAt(last));
             setExtra(last, null);
@@ -114,6 +120,16 @@ final class OffsetTable {
         if (capacityFor(size) <= topics.length / 2) {
             resize(capacityFor(size));
         }
+    }
+
+    private void setTopic(int row, TopicRefs.Ref topic) {
+        topicRuns -= startsRun(row) + startsRun(row + 1);
+        topics[row] = topic;
+        topicRuns += startsRun(row) + startsRun(row + 1);
+    }
+
+    private int startsRun(int row) {
+        return row < size && (row == 0 || !topics[row].equals(topics[row - 1])) ? 1 : 0;
     }
 
     Optional<CommittedOffset> find(TopicPartition partition) {
@@ -150,7 +166,11 @@ final class OffsetTable {
 
     long heapBytes() {
         long slots = (long) topics.length + extras.length + index.length;
-        return TABLE_BYTES + slots * Integer.BYTES + (long) numbers.length * Long.BYTES + extraBytes;
+        return TABLE_BYTES
+                + slots * Integer.BYTES
+                + (long) numbers.length * Long.BYTES
+                + extraBytes
+                + (long) topicRuns * GroupSizes.TOPIC_IN_SUMMARY;
     }
 
     private CommittedOffset offsetAt(int row) {

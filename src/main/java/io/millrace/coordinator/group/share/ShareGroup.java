@@ -3,6 +3,7 @@ package io.millrace.coordinator.group.share;
 import io.millrace.common.Refusal;
 import io.millrace.common.Refusal.Reason;
 import io.millrace.common.TopicId;
+import io.millrace.coordinator.HeapSizes;
 import io.millrace.coordinator.group.assignor.PartitionSet;
 import io.millrace.coordinator.group.command.OffsetCommit;
 import io.millrace.coordinator.group.command.OffsetFetch;
@@ -11,7 +12,10 @@ import io.millrace.coordinator.group.event.GroupEvent;
 import io.millrace.coordinator.group.event.ShareGroupEvent;
 import io.millrace.coordinator.group.event.ShareGroupEvent.SharedTopic;
 import io.millrace.coordinator.group.shared.Group;
+import io.millrace.coordinator.group.shared.GroupSizes;
+import io.millrace.coordinator.group.shared.MemberTable;
 import io.millrace.coordinator.group.shared.RebalanceLog;
+import io.millrace.coordinator.group.shared.Subscriptions;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -29,8 +33,15 @@ import java.util.function.UnaryOperator;
  * what is marked as soft.
  */
 public final class ShareGroup implements Group {
+    private static final int TOPIC_BYTES = 140;
+    private static final int PARTITION_BYTES = 20;
+
+    /** How long a group waits before it requests states again that were rejected. */
+    private static final long STATES_RETRY_MS = 5_000;
+
     private final String groupId;
-    private final Map<String, ShareMember> members = new LinkedHashMap<>();
+    private final MemberTable<ShareMember> members = new MemberTable<>(ShareMember::heapBytes);
+    private final Subscriptions subscriptions = new Subscriptions();
     private final Map<TopicId, SharedTopic> initialized = new LinkedHashMap<>();
     private final RebalanceLog history = new RebalanceLog();
     private final Set<TopicId> initializing = new HashSet<>();
@@ -42,6 +53,15 @@ public final class ShareGroup implements Group {
     private long changedMs;
 
     private long metadataHash;
+    private long initializedBytes;
+
+    /** Whether every subscribed partition was found to have a state since the last event; soft. */
+    private boolean hasAllStates;
+
+    /** Why states were last rejected, and when; soft. */
+    private Optional<Refusal> statesRejected = Optional.empty();
+
+    private long statesRejectedMs;
 
     public ShareGroup(String groupId) {
         this.groupId = groupId;
@@ -55,7 +75,11 @@ public final class ShareGroup implements Group {
     }
 
     public void apply(ShareGroupEvent event) {
+        hasAllStates = false;
         if (event instanceof ShareGroupEvent.MemberSpecified member) {
+            subscriptions.add(member.spec().topicNames());
+            member(member.memberId())
+                    .ifPresent(before -> subscriptions.remove(before.spec().topicNames()));
             change(member.memberId(), before -> before.with(member.spec()));
         } else if (event instanceof ShareGroupEvent.GroupEpoch group) {
             groupEpoch = group.epoch();
@@ -70,6 +94,11 @@ public final class ShareGroup implements Group {
         } else if (event instanceof ShareGroupEvent.StatesKept kept) {
             initialized.clear();
             kept.initialized().forEach(topic -> initialized.put(topic.topicId(), topic));
+            initializedBytes = kept.initialized().stream()
+                    .mapToLong(topic -> TOPIC_BYTES
+                            + HeapSizes.of(topic.name())
+                            + (long) topic.partitions().size() * PARTITION_BYTES)
+                    .sum();
         } else {
             forget(event);
         }
@@ -78,17 +107,19 @@ public final class ShareGroup implements Group {
     /** A tombstone may be all that a compacted log has left, so it makes no member. */
     private void forget(ShareGroupEvent event) {
         if (event instanceof ShareGroupEvent.MemberForgotten member) {
-            members.remove(member.memberId());
+            members.remove(member.memberId())
+                    .ifPresent(gone -> subscriptions.remove(gone.spec().topicNames()));
             lastHeardMs.remove(member.memberId());
         } else if (event instanceof ShareGroupEvent.MemberTargetForgotten target) {
-            members.computeIfPresent(target.memberId(), (id, member) -> member.withTarget(PartitionSet.EMPTY));
+            members.update(target.memberId(), member -> member.withTarget(PartitionSet.EMPTY));
         } else if (event instanceof ShareGroupEvent.MemberToldForgotten told) {
-            members.computeIfPresent(told.memberId(), (id, member) -> member.told(0, 0, PartitionSet.EMPTY));
+            members.update(told.memberId(), member -> member.told(0, 0, PartitionSet.EMPTY));
         } else if (event instanceof ShareGroupEvent.TargetForgotten) {
             targetEpoch = 0;
             targetMadeMs = 0;
         } else if (event instanceof ShareGroupEvent.StatesForgotten) {
             initialized.clear();
+            initializedBytes = 0;
         }
     }
 
@@ -102,7 +133,7 @@ public final class ShareGroup implements Group {
 
     /** Everybody; a view. */
     public Collection<ShareMember> members() {
-        return Collections.unmodifiableCollection(members.values());
+        return members.values();
     }
 
     /** Topics of which a state is kept, by id; a view. */
@@ -113,6 +144,29 @@ public final class ShareGroup implements Group {
     /** Topics whose partitions are about to get a state; soft, and to be changed. */
     public Set<TopicId> initializing() {
         return initializing;
+    }
+
+    public Subscriptions subscriptions() {
+        return subscriptions;
+    }
+
+    /** Whether partitions may lack a state that can be requested now. A change of topics causes an event, which resets this. */
+    public boolean mayNeedStates(long nowMs) {
+        return !hasAllStates && statesRejected(nowMs).isEmpty();
+    }
+
+    public void foundAllStates() {
+        hasAllStates = true;
+    }
+
+    public void rejectStates(Refusal why, long nowMs) {
+        statesRejected = Optional.of(why);
+        statesRejectedMs = nowMs;
+    }
+
+    /** The error with which states were rejected a short time ago. */
+    public Optional<Refusal> statesRejected(long nowMs) {
+        return Math.abs(nowMs - statesRejectedMs) < STATES_RETRY_MS ? statesRejected : Optional.empty();
     }
 
     /** The group epoch moves now. */
@@ -177,8 +231,7 @@ public final class ShareGroup implements Group {
 
     @Override
     public boolean isSubscribedTo(String topic) {
-        return members.values().stream()
-                .anyMatch(member -> member.spec().topicNames().contains(topic));
+        return subscriptions.contains(topic);
     }
 
     private Refusal keepsNoOffsets() {
@@ -242,5 +295,14 @@ public final class ShareGroup implements Group {
     @Override
     public RebalanceLog history() {
         return history;
+    }
+
+    @Override
+    public long heapBytes() {
+        return GroupSizes.ofGroup(groupId)
+                + members.heapBytes()
+                + subscriptions.heapBytes()
+                + initializedBytes
+                + history.heapBytes();
     }
 }

@@ -1,7 +1,10 @@
 package io.millrace.coordinator.group.share;
 
+import io.millrace.coordinator.HeapSizes;
 import io.millrace.coordinator.group.assignor.PartitionSet;
 import io.millrace.coordinator.group.event.ShareMemberSpec;
+import io.millrace.coordinator.group.shared.GroupSizes;
+import java.util.Optional;
 
 /**
  * A member of a share group. Immutable.
@@ -33,5 +36,16 @@ public record ShareMember(
 
     ShareMember told(int newEpoch, int before, PartitionSet partitions) {
         return new ShareMember(memberId, spec, newEpoch, before, partitions, target);
+    }
+
+    long heapBytes() {
+        return specBytes() + GroupSizes.of(assigned) + GroupSizes.of(target);
+    }
+
+    /** The size without partitions. */
+    private long specBytes() {
+        return GroupSizes.ofMember(memberId, Optional.empty(), spec.client())
+                + HeapSizes.of(spec.rackId())
+                + HeapSizes.of(spec.topicNames());
     }
 }

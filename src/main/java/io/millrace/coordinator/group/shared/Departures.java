@@ -1,5 +1,7 @@
 package io.millrace.coordinator.group.shared;
 
+import io.millrace.coordinator.HeapSizes;
+import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
@@ -14,19 +16,20 @@ public final class Departures {
     private static final String POLL_TIMEOUT = "poll timeout has expired";
 
     private final Set<String> gone = new LinkedHashSet<>();
+    private long heapBytes;
 
     /** Notes that a member leaves, and says so. */
     public RebalanceCause left(String memberId) {
-        if (gone.size() == MAX_REMEMBERED) {
-            gone.remove(gone.iterator().next());
-        }
-        gone.add(memberId);
+        keepLatest(MAX_REMEMBERED - 1);
+        heapBytes += gone.add(memberId) ? sizeOf(memberId) : 0;
         return RebalanceCause.wish("member " + memberId + " left");
     }
 
     /** What it means that this member joins. */
     public RebalanceCause joined(String memberId) {
-        return gone.remove(memberId)
+        boolean cameBack = gone.remove(memberId);
+        heapBytes -= cameBack ? sizeOf(memberId) : 0;
+        return cameBack
                 ? RebalanceCause.trouble(
                         "member " + memberId + " came back after it had left, as consumers do whose polls"
                                 + " are further apart than max.poll.interval.ms")
@@ -37,5 +40,20 @@ public final class Departures {
     public static RebalanceCause left(String memberId, String reason) {
         String text = "member " + memberId + " left" + (reason.isEmpty() ? "" : " (" + reason + ")");
         return new RebalanceCause(text, !reason.contains(POLL_TIMEOUT));
+    }
+
+    /** Forgets all but the members that left last. */
+    public void keepLatest(int count) {
+        for (Iterator<String> ids = gone.iterator(); gone.size() > count; ids.remove()) {
+            heapBytes -= sizeOf(ids.next());
+        }
+    }
+
+    private static long sizeOf(String memberId) {
+        return HeapSizes.MAP_ENTRY + HeapSizes.of(memberId);
+    }
+
+    public long heapBytes() {
+        return heapBytes;
     }
 }

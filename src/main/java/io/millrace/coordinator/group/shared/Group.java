@@ -52,4 +52,12 @@ public interface Group {
     default boolean hasMembers() {
         return !isAbandoned();
     }
+
+    /** The estimated heap that it holds, without its offsets. Takes constant time. */
+    long heapBytes();
+
+    /** Drops most of what is kept only for diagnosis. Called when groups have reached their limit of heap. */
+    default void shed() {
+        history().shed();
+    }
 }

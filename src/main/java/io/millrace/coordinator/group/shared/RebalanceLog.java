@@ -1,5 +1,6 @@
 package io.millrace.coordinator.group.shared;
 
+import io.millrace.coordinator.HeapSizes;
 import io.millrace.coordinator.group.command.Rebalance;
 import io.millrace.coordinator.group.command.RebalanceHistory;
 import java.util.ArrayDeque;
@@ -17,11 +18,20 @@ public final class RebalanceLog {
     static final int MAX_REBALANCES = 50;
     static final int MAX_REASONS = 20;
 
+    /** A reason can quote a client's ID and its own text, each of up to 32 KB. */
+    private static final int MAX_REASON_CHARS = 400;
+
+    /** Enough for the default alert about repeated rebalances. */
+    private static final int KEPT_WHEN_SHEDDING = 2;
+
+    private static final int REBALANCE_BYTES = 100;
+
     private final Deque<Rebalance> finished = new ArrayDeque<>(0);
     private final List<String> reasons = new ArrayList<>();
     private @Nullable String trouble;
     private long beganMs;
     private long count;
+    private long heapBytes;
 
     /** Takes over what happened to the group while it had another protocol. */
     public void continueFrom(RebalanceLog before) {
@@ -30,6 +40,7 @@ public final class RebalanceLog {
         trouble = before.trouble;
         beganMs = before.beganMs;
         count = before.count;
+        heapBytes += before.heapBytes;
     }
 
     /** Notes why a rebalance is needed; the first reason begins it. */
@@ -37,11 +48,15 @@ public final class RebalanceLog {
         if (reasons.isEmpty()) {
             beganMs = nowMs;
         }
+        String text = cause.text().length() <= MAX_REASON_CHARS
+                ? cause.text()
+                : cause.text().substring(0, MAX_REASON_CHARS) + "...";
         if (reasons.size() < MAX_REASONS) {
-            reasons.add(cause.text());
+            reasons.add(text);
+            heapBytes += HeapSizes.of(List.of(text));
         }
         if (trouble == null && !cause.askedFor()) {
-            trouble = cause.text();
+            trouble = text;
         }
     }
 
@@ -51,7 +66,7 @@ public final class RebalanceLog {
             return;
         }
         if (finished.size() == MAX_REBALANCES) {
-            finished.removeFirst();
+            dropOldest();
         }
         finished.addLast(new Rebalance(
                 generationId,
@@ -63,6 +78,27 @@ public final class RebalanceLog {
         reasons.clear();
         trouble = null;
         count++;
+        heapBytes += REBALANCE_BYTES;
+    }
+
+    private void dropOldest() {
+        heapBytes -= REBALANCE_BYTES + HeapSizes.of(finished.removeFirst().reasons());
+    }
+
+    /** Keeps only the latest rebalances. */
+    public void shed() {
+        while (finished.size() > KEPT_WHEN_SHEDDING) {
+            dropOldest();
+        }
+    }
+
+    /** Whether a rebalance has begun and not finished. */
+    public boolean isRebalancing() {
+        return !reasons.isEmpty();
+    }
+
+    public long heapBytes() {
+        return heapBytes;
     }
 
     /** Finished rebalances, oldest first. */

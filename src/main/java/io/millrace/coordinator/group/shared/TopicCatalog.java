@@ -16,6 +16,9 @@ public interface TopicCatalog {
         }
     }
 
+    /** A number from 0 on that rises whenever a topic is created, deleted or gets more partitions. It may also rise otherwise. */
+    long version();
+
     Optional<Topic> byName(String name);
 
     Optional<Topic> byId(TopicId id);

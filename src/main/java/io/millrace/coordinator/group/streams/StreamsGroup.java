@@ -4,6 +4,7 @@ import io.millrace.common.Refusal;
 import io.millrace.common.Refusal.Reason;
 import io.millrace.coordinator.group.command.OffsetCommit;
 import io.millrace.coordinator.group.command.OffsetFetch;
+import io.millrace.coordinator.group.command.StreamsGroupHeartbeat;
 import io.millrace.coordinator.group.event.CommittedOffset;
 import io.millrace.coordinator.group.event.GroupEvent;
 import io.millrace.coordinator.group.event.MemberPhase;
@@ -11,13 +12,13 @@ import io.millrace.coordinator.group.event.StreamsGroupEvent;
 import io.millrace.coordinator.group.event.StreamsProgress;
 import io.millrace.coordinator.group.event.StreamsTopology;
 import io.millrace.coordinator.group.shared.Group;
+import io.millrace.coordinator.group.shared.GroupSizes;
+import io.millrace.coordinator.group.shared.MemberTable;
 import io.millrace.coordinator.group.shared.RebalanceLog;
 import io.millrace.coordinator.group.task.Tasks;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
@@ -35,14 +36,18 @@ public final class StreamsGroup implements Group {
     /** Members are in this epoch until there is a target: 0 would mean that they join. */
     private static final int NO_TARGET = 1;
 
+    /** The collections that a classic group does not have. */
+    private static final int EXTRA_BYTES = 600;
+
     private final String groupId;
-    private final Map<String, StreamsMember> members = new LinkedHashMap<>();
+    private final MemberTable<StreamsMember> members = new MemberTable<>(StreamsMember::heapBytes);
     private final RebalanceLog history = new RebalanceLog();
     private final StreamsMoment moment = new StreamsMoment();
     private Optional<StreamsTopology> topology = Optional.empty();
     private StreamsGroupEvent.GroupEpoch latest;
     private int targetEpoch = NO_TARGET;
     private long targetMadeMs;
+    private long topologyBytes;
 
     public StreamsGroup(String groupId) {
         this.groupId = groupId;
@@ -59,6 +64,7 @@ public final class StreamsGroup implements Group {
             latest = group;
         } else if (event instanceof StreamsGroupEvent.TopologyStored stored) {
             topology = Optional.of(stored.topology());
+            topologyBytes = GroupSizes.of(stored.topology());
         } else if (event instanceof StreamsGroupEvent.TargetEpoch target) {
             targetEpoch = target.epoch();
             targetMadeMs = target.assignedMs();
@@ -77,6 +83,7 @@ public final class StreamsGroup implements Group {
     private void forget(StreamsGroupEvent event) {
         if (event instanceof StreamsGroupEvent.TopologyForgotten) {
             topology = Optional.empty();
+            topologyBytes = 0;
         } else if (event instanceof StreamsGroupEvent.TargetForgotten) {
             targetEpoch = NO_TARGET;
             targetMadeMs = 0;
@@ -84,9 +91,9 @@ public final class StreamsGroup implements Group {
             members.remove(member.memberId());
             moment.forget(member.memberId());
         } else if (event instanceof StreamsGroupEvent.MemberTargetForgotten target) {
-            members.computeIfPresent(target.memberId(), (id, member) -> member.with(Tasks.NONE));
+            members.update(target.memberId(), member -> member.with(Tasks.NONE));
         } else if (event instanceof StreamsGroupEvent.MemberProgressForgotten progress) {
-            members.computeIfPresent(progress.memberId(), (id, member) -> member.with(StreamsProgress.NEW));
+            members.update(progress.memberId(), member -> member.with(StreamsProgress.NEW));
         }
     }
 
@@ -98,7 +105,7 @@ public final class StreamsGroup implements Group {
         return Optional.ofNullable(members.get(memberId));
     }
 
-    Optional<StreamsMember> staticMember(String instanceId) {
+    public Optional<StreamsMember> staticMember(String instanceId) {
         return members.values().stream()
                 .filter(member -> member.spec().instanceId().equals(Optional.of(instanceId)))
                 .findFirst();
@@ -106,7 +113,7 @@ public final class StreamsGroup implements Group {
 
     /** Everybody; a view. */
     public Collection<StreamsMember> members() {
-        return Collections.unmodifiableCollection(members.values());
+        return members.values();
     }
 
     public Optional<StreamsTopology> topology() {
@@ -258,5 +265,35 @@ public final class StreamsGroup implements Group {
     @Override
     public RebalanceLog history() {
         return history;
+    }
+
+    @Override
+    public long heapBytes() {
+        return GroupSizes.ofGroup(groupId)
+                + EXTRA_BYTES
+                + members.heapBytes()
+                + topologyBytes
+                + moment.heapBytes()
+                + history.heapBytes();
+    }
+
+    /** The bytes by which the topology and the task offsets of a heartbeat make the group grow. */
+    public long growthBy(StreamsGroupHeartbeat heartbeat) {
+        String memberId = heartbeat.memberId();
+        int tasks = heartbeat
+                        .progress()
+                        .offsets()
+                        .map(said -> said.size() - moment.offsets(memberId).size())
+                        .orElse(0)
+                + heartbeat
+                        .progress()
+                        .ends()
+                        .map(said -> said.size() - moment.ends(memberId).size())
+                        .orElse(0);
+        return heartbeat
+                        .topology()
+                        .map(said -> GroupSizes.of(said) - topologyBytes)
+                        .orElse(0L)
+                + (long) tasks * GroupSizes.TASK;
     }
 }

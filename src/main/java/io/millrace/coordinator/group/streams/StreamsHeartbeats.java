@@ -7,6 +7,7 @@ import io.millrace.coordinator.ReplyToken;
 import io.millrace.coordinator.Turn;
 import io.millrace.coordinator.group.command.StreamsGroupHeartbeat;
 import io.millrace.coordinator.group.event.GroupEvent;
+import io.millrace.coordinator.group.event.MemberPhase;
 import io.millrace.coordinator.group.event.MemberProgress;
 import io.millrace.coordinator.group.event.StreamsGroupEvent;
 import io.millrace.coordinator.group.event.StreamsProgress;
@@ -54,7 +55,7 @@ public final class StreamsHeartbeats {
     private Outcome<StreamsGroupHeartbeat.Reply> proceed(
             StreamsGroup group, Optional<StreamsMember> known, StreamsGroupHeartbeat heartbeat, Turn<GroupEvent> turn) {
         return topologyOf(group, heartbeat).flatMap(topology -> {
-            long hash = catalog.hashOf(topology.topics());
+            long hash = group.moment().hashOf(topology, catalog);
             return group.moment().planOf(topology, hash, catalog).flatMap(plan -> {
                 Optional<Refusal> noTasks = StreamsAdmission.refusalOf(plan, heartbeat.owned());
                 if (noTasks.isPresent()) {
@@ -131,7 +132,7 @@ public final class StreamsHeartbeats {
         if (heartbeat.shutdown()) {
             group.moment().shutDown(member.memberId());
         }
-        if (group.stateLabel().equals("Stable")) {
+        if (group.history().isRebalancing() && group.stateLabel().equals("Stable")) {
             group.moment().returning().stable(group);
             group.history().finish(group.groupEpoch(), group.members().size(), turn.nowMs());
         }
@@ -164,7 +165,7 @@ public final class StreamsHeartbeats {
             List<RebalanceCause> causes,
             Turn<GroupEvent> turn) {
         StreamsGroupEvent.GroupEpoch latest = group.latest();
-        long hash = catalog.hashOf(topology.topics());
+        long hash = group.moment().hashOf(topology, catalog);
         int ready = plan.isReady() ? topology.epoch() : StreamsGroup.NO_TOPOLOGY;
         if (hash != latest.metadataHash() || ready != latest.readyTopologyEpoch()) {
             boolean complete = latest.readyTopologyEpoch() == StreamsGroup.NO_TOPOLOGY && plan.isReady();
@@ -192,6 +193,9 @@ public final class StreamsHeartbeats {
 
     private StreamsMember reconcile(StreamsGroup group, StreamsGroupHeartbeat heartbeat, Turn<GroupEvent> turn) {
         StreamsMember member = group.member(heartbeat.memberId()).orElseThrow();
+        if (member.progress().phase() == MemberPhase.STABLE && member.progress().memberEpoch() == group.targetEpoch()) {
+            return member; // The usual case, which must not index the tasks of all members.
+        }
         boolean joins = heartbeat.memberEpoch() == StreamsGroupHeartbeat.JOINS;
         StreamsProgress next = new TaskReconciliation(
                         member,

@@ -1,7 +1,9 @@
 package io.millrace.coordinator.group.streams;
 
+import io.millrace.coordinator.HeapSizes;
 import io.millrace.coordinator.group.event.StreamsMemberSpec;
 import io.millrace.coordinator.group.event.StreamsProgress;
+import io.millrace.coordinator.group.shared.GroupSizes;
 import io.millrace.coordinator.group.task.Tasks;
 
 /**
@@ -10,6 +12,9 @@ import io.millrace.coordinator.group.task.Tasks;
  * @param target what it is to run in the end
  */
 public record StreamsMember(String memberId, StreamsMemberSpec spec, StreamsProgress progress, Tasks target) {
+    /** The sorted maps of its tags and epochs, and its share of the group's soft state. */
+    private static final int EXTRA_BYTES = 350;
+
     /** Somebody of whom only a part was read so far, in a log that was compacted. */
     static StreamsMember unknown(String memberId) {
         return new StreamsMember(memberId, StreamsMemberSpec.UNKNOWN, StreamsProgress.NEW, Tasks.NONE);
@@ -32,5 +37,22 @@ public record StreamsMember(String memberId, StreamsMemberSpec spec, StreamsProg
         return progress.pendingRevocation().isEmpty()
                 ? progress.assigned()
                 : progress.assigned().plus(progress.pendingRevocation());
+    }
+
+    /** Tasks that it runs also have an assignment epoch. */
+    long heapBytes() {
+        return EXTRA_BYTES
+                + specBytes()
+                + GroupSizes.of(target)
+                + 2 * (GroupSizes.of(progress.assigned()) + GroupSizes.of(progress.pendingRevocation()));
+    }
+
+    /** The size without tasks. */
+    public long specBytes() {
+        return GroupSizes.ofMember(memberId, spec.instanceId(), spec.client())
+                + HeapSizes.of(spec.rackId())
+                + HeapSizes.of(spec.processId())
+                + HeapSizes.of(spec.endpoint().map(StreamsMemberSpec.Endpoint::host))
+                + GroupSizes.of(spec.tags());
     }
 }

@@ -4,6 +4,7 @@ import io.millrace.common.Outcome;
 import io.millrace.coordinator.group.command.StreamsGroupDescribe.TaskMove;
 import io.millrace.coordinator.group.command.StreamsGroupHeartbeat.StateProgress;
 import io.millrace.coordinator.group.event.StreamsTopology;
+import io.millrace.coordinator.group.shared.GroupSizes;
 import io.millrace.coordinator.group.shared.TopicCatalog;
 import io.millrace.coordinator.group.task.TaskId;
 import java.util.ArrayDeque;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class StreamsMoment {
     private static final int MOST_MOVES = 500;
+    private static final int MOVE_BYTES = 160;
 
     /** Of one member; more than that are not looked for when tasks are handed out. */
     private static final int MOST_STATES = 10_000;
@@ -34,8 +36,29 @@ final class StreamsMoment {
     private long grownMs;
     private int endpointEpoch;
     private @Nullable Planned planned;
+    private @Nullable Hashed hashed;
+    private long taskOffsets;
+
+    private record Hashed(StreamsTopology topology, long catalogVersion, long metadataHash) {}
 
     private record Planned(StreamsTopology topology, long metadataHash, Outcome<TopologyPlan> plan) {}
+
+    /** The hash of the topics of a topology; computed again when the topology or the catalog has changed. */
+    long hashOf(StreamsTopology topology, TopicCatalog catalog) {
+        long version = catalog.version();
+        Hashed known = hashed;
+        if (known == null
+                || known.catalogVersion() != version
+                || !known.topology().equals(topology)) {
+            known = new Hashed(topology, version, catalog.hashOf(topology.topics()));
+            hashed = known;
+        }
+        return known.metadataHash();
+    }
+
+    long heapBytes() {
+        return (taskOffsets + returning.lastProcesses().size()) * GroupSizes.TASK + (long) moves.size() * MOVE_BYTES;
+    }
 
     /** The plan for a topology over the topics that are there now; made anew when either has changed. */
     Outcome<TopologyPlan> planOf(StreamsTopology topology, long metadataHash, TopicCatalog catalog) {
@@ -73,14 +96,21 @@ final class StreamsMoment {
     void forget(String memberId) {
         returning.resolved(memberId);
         lastHeardMs.remove(memberId);
+        taskOffsets -= countOf(memberId);
         offsets.remove(memberId);
         ends.remove(memberId);
     }
 
     /** A member says how far its copies of states are; what its disk has of other topologies is of no use. */
     void note(String memberId, StateProgress progress, StreamsTopology topology) {
+        taskOffsets -= countOf(memberId);
         progress.offsets().ifPresent(known -> offsets.put(memberId, ofTopology(known, topology)));
         progress.ends().ifPresent(known -> ends.put(memberId, ofTopology(known, topology)));
+        taskOffsets += countOf(memberId);
+    }
+
+    private int countOf(String memberId) {
+        return offsets(memberId).size() + ends(memberId).size();
     }
 
     private static Map<TaskId, Long> ofTopology(Map<TaskId, Long> known, StreamsTopology topology) {

@@ -21,9 +21,6 @@ import java.util.stream.Stream;
  */
 public final class GroupSummary {
 
-    /** The bytes of one topic. */
-    public static final int TOPIC_BYTES = 28;
-
     // The columns of a topic in numbers.
     private static final int LAG = 0;
     private static final int LAG_MS = 1;
@@ -148,10 +145,6 @@ public final class GroupSummary {
     public Optional<OfTopic> topic(String name) {
         int row = Arrays.asList(topics).indexOf(name);
         return row < 0 ? Optional.empty() : Optional.of(topicAt(row));
-    }
-
-    int topicCount() {
-        return topics.length;
     }
 
     private OfTopic topicAt(int row) {

@@ -10,9 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
-import java.util.function.LongConsumer;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /**
  * What a node remembers about the lag of the groups that it coordinates: a summary of each group, and alerts and history of the
@@ -30,7 +28,7 @@ public final class MonitoredGroups {
     private final TrackedGroups tracked;
     private final GroupAlerts alerts;
     private final LagHistory history = new LagHistory(KEPT_ROUNDS, KEPT_GROUPS, KEPT_PARTITIONS);
-    private final LongConsumer heap;
+
     private final BiConsumer<String, Rebalance> onRebalance;
     private int untrackedWithMembers;
 
@@ -38,14 +36,13 @@ public final class MonitoredGroups {
      * Knows no group yet.
      *
      * @param maxTrackedWeight see {@link TrackedGroups}
-     * @param heap receives the changes in the size of the summaries. A summary of one topic is part of the size of its group
+     *
      * @param onRebalance receives the rebalances that a tracked group has finished since its previous check
      */
-    public MonitoredGroups(
-            AlertRules rules, long maxTrackedWeight, LongConsumer heap, BiConsumer<String, Rebalance> onRebalance) {
+    public MonitoredGroups(AlertRules rules, long maxTrackedWeight, BiConsumer<String, Rebalance> onRebalance) {
         this.alerts = new GroupAlerts(rules);
         this.tracked = new TrackedGroups(maxTrackedWeight, this::evicted);
-        this.heap = heap;
+
         this.onRebalance = onRebalance;
     }
 
@@ -64,8 +61,7 @@ public final class MonitoredGroups {
         idsByShard.computeIfAbsent(shard, unused -> new HashSet<>()).add(groupId);
         boolean isTracked = tracked.offer(group);
         GroupSummary summary = GroupSummary.of(group);
-        heap.accept(extraBytes(summary)
-                - extraBytes(summaries.put(groupId, isTracked ? summary : summary.withoutPartitions())));
+        summaries.put(groupId, isTracked ? summary : summary.withoutPartitions());
         if (!isTracked) {
             untrackedWithMembers += summary.members() > 0 ? 1 : 0;
             return;
@@ -77,10 +73,6 @@ public final class MonitoredGroups {
         } else {
             alerts.forget(groupId);
         }
-    }
-
-    private static long extraBytes(@Nullable GroupSummary summary) {
-        return summary == null ? 0 : Math.max(0, summary.topicCount() - 1L) * GroupSummary.TOPIC_BYTES;
     }
 
     /** Nothing is reported at the first check of a group: another coordinator may have reported it. */
@@ -96,7 +88,7 @@ public final class MonitoredGroups {
     public void remove(int shard, String groupId) {
         Set<String> ids = idsByShard.get(shard);
         if (ids != null && ids.remove(groupId)) {
-            heap.accept(-extraBytes(summaries.remove(groupId)));
+            summaries.remove(groupId);
             tracked.remove(groupId);
             evicted(groupId);
         }

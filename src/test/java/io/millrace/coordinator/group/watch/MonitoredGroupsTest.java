@@ -15,7 +15,7 @@ class MonitoredGroupsTest {
     private static final int MAX_WEIGHT = 3_300;
 
     private final MonitoredGroups monitored =
-            new MonitoredGroups(AlertRules.DEFAULTS, MAX_WEIGHT, bytes -> {}, (group, rebalance) -> {});
+            new MonitoredGroups(AlertRules.DEFAULTS, MAX_WEIGHT, (group, rebalance) -> {});
     private long nowMs = 10_000_000;
 
     private GroupAlerts.Changes round(Supplier<Stream<GroupLag>> looks) {

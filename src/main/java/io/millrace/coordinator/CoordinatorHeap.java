@@ -1,0 +1,113 @@
+package io.millrace.coordinator;
+
+import io.millrace.common.Clock;
+import io.millrace.common.Refusal;
+import io.millrace.common.memory.HeapAccount;
+import java.util.Locale;
+import java.util.concurrent.atomic.AtomicLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Decides whether the state of one kind of coordinator may grow on this node. Shared by its shards. Thread-safe.
+ *
+ * <p>Part of the limit is reserved for existing clients, so that a crowd of new ones does not stop them. In a cluster, a node admits
+ * only as much as it could still hold after taking over the partitions that it follows, because replay is never rejected.
+ */
+public final class CoordinatorHeap {
+
+    private static final Logger log = LoggerFactory.getLogger(CoordinatorHeap.class);
+    private static final long LOG_INTERVAL_MS = 10_000;
+    private static final long NOT_FULL = Long.MAX_VALUE;
+
+    private final HeapAccount account;
+    private final Clock clock;
+    private final int reservedPercent;
+    private final long reservedBytes;
+
+    /** The use at which the account was found full. The reserve counts from there, even if replay has exceeded the limit. */
+    private final AtomicLong fullAtBytes = new AtomicLong(NOT_FULL);
+
+    private final AtomicLong loggedMs = new AtomicLong(Long.MIN_VALUE / 2);
+    private volatile double failoverFactor = 1;
+
+    /** What state grows for. */
+    public enum Growth {
+        /** A new group, transactional ID or share partition. Cannot use the reserve. */
+        NEW,
+        /** More of something that exists, such as another member of a group. Can use half of the reserve. */
+        ADDITION,
+        /** The normal work of an existing client. Can use all of the reserve. */
+        RESIZE
+    }
+
+    /** @param clock limits the rate of log lines */
+    public CoordinatorHeap(HeapAccount account, int reservedPercent, Clock clock) {
+        this.clock = clock;
+        this.account = account;
+        this.reservedPercent = reservedPercent;
+        this.reservedBytes = account.limitBytes() / 100 * reservedPercent;
+    }
+
+    /** Opens the part of the account that one shard, or another owner of state, holds. */
+    public HeapShare open() {
+        return new HeapShare(this);
+    }
+
+    /** Sets by what factor the state on this node can grow when other nodes fail; at least 1. */
+    public void setFailoverFactor(double factor) {
+        failoverFactor = factor;
+    }
+
+    void add(long bytes) {
+        account.add(bytes);
+    }
+
+    /** What a load has added does not count against the reserve. */
+    void loaded() {
+        fullAtBytes.set(NOT_FULL);
+    }
+
+    long reservedBytes() {
+        return reservedBytes;
+    }
+
+    boolean admits(Growth growth, long bytes) {
+        if (bytes <= 0) {
+            return true;
+        }
+        double factor = failoverFactor;
+        long usedBytes = account.usedBytes();
+        long wantedBytes = (long) ((usedBytes + bytes) * factor);
+        if (wantedBytes <= account.limitBytes() - reservedBytes && account.admits(wantedBytes - usedBytes)) {
+            fullAtBytes.lazySet(NOT_FULL);
+            return true;
+        }
+        long fromBytes = fullAtBytes.accumulateAndGet(usedBytes, Math::min);
+        long allowedBytes = switch (growth) {
+            case NEW -> 0;
+            case ADDITION -> reservedBytes / 2;
+            case RESIZE -> reservedBytes;
+        };
+        return (usedBytes + bytes - fromBytes) * factor <= allowedBytes;
+    }
+
+    /** Many responses have no field for a message, so it is also logged, at a limited rate. */
+    Refusal reject(Refusal.Reason reason, String action) {
+        double factor = failoverFactor;
+        String message =
+                account.reject(action) + " The last " + reservedPercent + "% of the limit are for existing clients."
+                        + (factor > 1
+                                ? String.format(
+                                        Locale.ROOT,
+                                        " The state counts %.1f times, because this broker must be able to take over from others.",
+                                        factor)
+                                : "");
+        long nowMs = clock.monotonicMs();
+        long lastMs = loggedMs.get();
+        if (nowMs - lastMs >= LOG_INTERVAL_MS && loggedMs.compareAndSet(lastMs, nowMs)) {
+            log.warn("{} ({} requests rejected so far)", message, account.rejections());
+        }
+        return new Refusal(reason, message);
+    }
+}

@@ -1,0 +1,56 @@
+package io.millrace.coordinator;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.millrace.common.Refusal;
+import io.millrace.coordinator.CoordinatorHeap.Growth;
+
+/** The part of a {@link CoordinatorHeap} that one owner of state holds. Confined to that owner. */
+public final class HeapShare {
+
+    private final CoordinatorHeap heap;
+    private long heldBytes;
+    private boolean released;
+
+    HeapShare(CoordinatorHeap heap) {
+        this.heap = heap;
+    }
+
+    /** Records the current size of the owner's state. */
+    public void resize(long bytes) {
+        if (!released && bytes != heldBytes) {
+            heap.add(bytes - heldBytes);
+            heldBytes = bytes;
+        }
+    }
+
+    /** Records that the owner has finished replaying its log. */
+    public void loaded() {
+        heap.loaded();
+    }
+
+    /** Frees everything, permanently. */
+    public void release() {
+        resize(0);
+        released = true;
+    }
+
+    /** Whether the state may grow by this many bytes. */
+    public boolean admits(Growth growth, long bytes) {
+        return heap.admits(growth, bytes);
+    }
+
+    /** Something that is larger than half of the reserve cannot use it for additions. */
+    public Growth additionTo(long existingBytes) {
+        return existingBytes <= heap.reservedBytes() / 2 ? Growth.ADDITION : Growth.NEW;
+    }
+
+    /**
+     * Counts and logs a rejected request, and returns its error.
+     *
+     * @param action what was rejected, to follow "Cannot"
+     */
+    @CanIgnoreReturnValue
+    public Refusal reject(Refusal.Reason reason, String action) {
+        return heap.reject(reason, action);
+    }
+}

@@ -1,0 +1,72 @@
+package io.millrace.coordinator.group.offset;
+
+import io.millrace.common.Refusal;
+import io.millrace.common.Refusal.Reason;
+import io.millrace.coordinator.CoordinatorHeap.Growth;
+import io.millrace.coordinator.HeapShare;
+import io.millrace.coordinator.group.command.OffsetCommit;
+import io.millrace.coordinator.group.shared.Group;
+import io.millrace.coordinator.group.shared.GroupSizes;
+import java.util.Optional;
+
+/**
+ * Which offsets of one commit fit in the heap. Partitions that have a committed offset are decided separately from new ones, so that
+ * a group at the limit keeps committing what it has. Confined to one decision.
+ */
+final class OffsetAdmission {
+
+    private final OffsetCommit commit;
+    private final CommittedOffsets offsets;
+    private final Optional<Refusal> ofExisting;
+    private final Optional<Refusal> ofNew;
+
+    OffsetAdmission(OffsetCommit commit, Optional<? extends Group> group, CommittedOffsets offsets, HeapShare heap) {
+        this.commit = commit;
+        this.offsets = offsets;
+        long existingBytes = 0;
+        long newBytes = 0;
+        for (OffsetCommit.Position position : commit.positions()) {
+            if (offsets.contains(commit.groupId(), position.partition())) {
+                existingBytes += growth(position);
+            } else {
+                newBytes += growth(position);
+            }
+        }
+        String groupId = commit.groupId();
+        this.ofExisting = heap.admits(Growth.RESIZE, existingBytes)
+                ? Optional.empty()
+                : Optional.of(heap.reject(
+                        Reason.POLICY_VIOLATION, "store larger or transactional offsets for group " + groupId));
+        boolean admitted = newBytes == 0
+                || (group.isPresent()
+                        ? heap.admits(heap.additionTo(group.get().heapBytes() + offsets.heapBytes(groupId)), newBytes)
+                        : heap.admits(Growth.NEW, GroupSizes.ofGroup(groupId) + newBytes));
+        this.ofNew = admitted
+                ? Optional.empty()
+                : Optional.of(heap.reject(
+                        Reason.POLICY_VIOLATION,
+                        (group.isPresent() ? "commit offsets of more partitions for group " : "create group ")
+                                + groupId));
+    }
+
+    Optional<Refusal> refusalOf(OffsetCommit.Position position) {
+        if (ofExisting.isEmpty() && ofNew.isEmpty()) {
+            return Optional.empty();
+        }
+        if (!offsets.contains(commit.groupId(), position.partition())) {
+            return ofNew;
+        }
+        return growth(position) > 0 ? ofExisting : Optional.empty();
+    }
+
+    private long growth(OffsetCommit.Position position) {
+        return commit.transaction().isPresent()
+                ? PendingOffsets.heapBytes(
+                        new PendingOffsets.Place(commit.groupId(), position.partition()), position.metadata())
+                : offsets.growth(
+                        commit.groupId(),
+                        position.partition(),
+                        OffsetTable.extraBytes(
+                                position.metadata(), commit.retentionMs().isPresent()));
+    }
+}
