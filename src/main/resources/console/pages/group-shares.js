@@ -29,7 +29,7 @@ export function GroupShares({ name }) {
   const load = useLoad((signal) => get(path`/admin/groups/${name}/shares`, {}, signal), [name], { everyMs: 2_000 });
   return html`<${Loaded} from=${load} what="Asking the leaders of its partitions">${({ partitions, unanswered }) => (partitions.length === 0
     ? html`<${Empty} title="This group has taken nothing yet">Partitions are shown here once a member has subscribed to their topic.<//>`
-    : html`<${Now} partitions=${partitions} partial=${unanswered.length > 0} />
+    : html`<${Now} partitions=${partitions} partial=${unanswered.length > 0 || partitions.some(({ lag, start_offset: start }) => lag === null && start !== null)} />
       <${Table} label="Partitions of the group" columns=${COLUMNS} rows=${partitions} rowKey=${({ topic, partition }) => `${topic}-${partition}`} />`)}<//>`;
 }
 
@@ -39,7 +39,7 @@ function Now({ partitions, partial }) {
   const lock = least(partitions.map(({ oldest_lock_left_ms: left }) => left).filter((left) => left !== null && left !== undefined));
   return html`<dl class="figures">
     <${Figure} name="Waiting" note="not taken yet">${total(sum(partitions, 'lag'))}<//>
-    <${Figure} name="In flight" note=${partial ? 'a broker did not respond' : lock === null ? 'with nobody' : `oldest lock: ${duration(Math.max(0, lock))} left`}>${total(sum(partitions, 'in_flight'))}<//>
+    <${Figure} name="In flight" note=${partial ? 'a leader did not respond' : lock === null ? 'with nobody' : `oldest lock: ${duration(Math.max(0, lock))} left`}>${total(sum(partitions, 'in_flight'))}<//>
     <${Figure} name="Resting" note="released, and come back">${total(sum(partitions, 'released') + sum(partitions, 'resting'))}<//>
     <${Figure} name="Given up" tone=${dying ? 'warn' : ''} note=${dying ? `${plural(dying, 'record')} wait for their dead letter` : partial ? '' : 'none waits for its letter'}>${total(dying)}<//>
   </dl>`;

@@ -3,7 +3,7 @@ import { html } from '../lib/html.js';
 import { get, path, post } from '../lib/api.js';
 import { useLoad, usePages } from '../lib/load.js';
 import { useQuery } from '../lib/router.js';
-import { count, duration, exactTime, listed, plural } from '../lib/format.js';
+import { count, duration, exactTime, listed } from '../lib/format.js';
 import { Dialog } from '../components/Dialog.js';
 import { Page } from '../components/Page.js';
 import { PlanDialog } from '../components/PlanDialog.js';

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeSet;
 
 /**
@@ -36,19 +37,26 @@ final class StateSwaps {
             // Members from which a search found no way back are not searched again, which keeps this linear for each
             // member.
             Map<String, Map<Hand, Move>> searched = new HashMap<>();
-            for (TaskId task : new TreeSet<>(hand.active)) {
+            Deque<TaskId> open = new ArrayDeque<>(new TreeSet<>(hand.active));
+            while (!open.isEmpty()) {
+                TaskId task = open.removeFirst();
                 if (!hasState(hand, task) && copies.containsKey(task)) {
                     Map<Hand, Move> reached = searched.computeIfAbsent(task.subtopology(), unused -> new HashMap<>());
-                    if (rotate(task, hand, reached)) {
+                    rotate(task, hand, reached).ifPresent(received -> {
                         reached.clear();
-                    }
+                        open.addLast(received);
+                    });
                 }
             }
         }
     }
 
-    /** Moves a task to its state, if a chain of moves that loses no state returns another task to its member. */
-    private boolean rotate(TaskId task, Hand start, Map<Hand, Move> reached) {
+    /**
+     * Moves a task to its state, if a chain of moves that loses no state gives its member another task instead.
+     *
+     * @return that other task, which may have its state elsewhere too
+     */
+    private Optional<TaskId> rotate(TaskId task, Hand start, Map<Hand, Move> reached) {
         Deque<Hand> queue = new ArrayDeque<>();
         offer(new Move(task, start), reached, queue);
         while (!queue.isEmpty()) {
@@ -57,13 +65,13 @@ final class StateSwaps {
                 if (other.subtopology().equals(task.subtopology())) {
                     if (hasState(start, other) || !hasState(hand, other)) {
                         apply(new Move(other, hand), start, reached);
-                        return true;
+                        return Optional.of(other);
                     }
                     offer(new Move(other, hand), reached, queue);
                 }
             }
         }
-        return false;
+        return Optional.empty();
     }
 
     private void offer(Move move, Map<Hand, Move> reached, Deque<Hand> queue) {
