@@ -24,6 +24,8 @@ export function TopicStore({ topic }) {
   return html`<dl class="figures" aria-label="Object store">
     <${Figure} name="In the object store" note=${plural(stored.store_objects, 'object')}>${bytes(stored.store_bytes)}<//>
     <${Figure} name="Cost of a month" note="at the price that is set">${stored.cost_per_month.toFixed(2)}<//>
+    ${stored.cluster_requests && html`<${Figure} name="Request cost of a month"
+      note=${stored.cluster_requests.unanswered.length ? 'without brokers that did not respond' : 'whole cluster, at the recent rate'}>${stored.cluster_requests.cost_per_month.toFixed(2)}<//>`}
     <${Figure} name="On disks" note="of the leaders">${bytes(stored.disk_bytes)}<//>
     <${NextCopy} stored=${stored} />
   </dl>`;

@@ -29,7 +29,9 @@ public enum ChangeKind {
     STREAMS_GROUPS(45, "Streams groups"),
     SHELVED_TOPIC(50, "Deleted topics that can come back"),
     /** No change: nodes that follow so far tell a leader whether they follow it. */
-    TERM_CHECKS(55, "Checks of a leader's term");
+    TERM_CHECKS(55, "Checks of a leader's term"),
+    /** No change: nodes at this level restore from backup bundles. */
+    BACKUP_BUNDLES(65, "Backups in bundles");
 
     /** How far this version follows. */
     public static final int HIGHEST = values()[values().length - 1].number;

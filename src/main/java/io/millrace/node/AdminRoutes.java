@@ -146,7 +146,8 @@ final class AdminRoutes {
                         use,
                         effects)
                 .addTo(routes);
-        new DeletedTopicResource(services.cluster(), changing.topics(), tentative.topics()).addTo(routes);
+        new DeletedTopicResource(services.cluster(), changing.topics(), tentative.topics(), services.tiering())
+                .addTo(routes);
         new StoredTopicResource(
                         services.cluster(),
                         services.configs(),

@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** The restore of one node, as its command goes through it. Confined to one thread. */
 public final class NodeRestore implements Restoration {
@@ -88,12 +89,30 @@ public final class NodeRestore implements Restoration {
     }
 
     @Override
-    public void carryOut() {
+    public List<String> missing() {
+        return restore.missing();
+    }
+
+    @Override
+    public List<String> carryOut(boolean allowMissing) {
         try {
-            cluster.carryOut(restore, config.logDirs());
+            List<String> defects = cluster.carryOut(restore, config.logDirs(), allowMissing);
+            return defects.isEmpty() && restore.missing().isEmpty()
+                    ? List.of("Verified: the checksums, sizes and end offsets of " + count(Source.COPY)
+                            + " on the disk, and the presence and size of every segment of " + count(Source.STORE)
+                            + " in tiered storage.")
+                    : Stream.concat(
+                                    defects.stream(),
+                                    Stream.of("The restore is incomplete: the records listed above are missing."))
+                            .toList();
         } catch (IOException failed) {
             throw failure(failed);
         }
+    }
+
+    private String count(Source source) {
+        return Wording.count(
+                restore.logs().stream().filter(log -> log.source() == source).count(), "partition");
     }
 
     @Override

@@ -33,6 +33,7 @@ final class Tiers {
                         node.vertx(),
                         new SocketWorkers(node.vertx()).on("millrace-store"),
                         node.nodeId(),
+                        node.config().cluster().isStandalone(),
                         cluster,
                         cluster,
                         directory,

@@ -1,9 +1,12 @@
 package io.millrace.restore;
 
+import io.millrace.cluster.TierMark;
 import io.millrace.store.ObjectNames;
 import io.millrace.store.s3.ObjectStore;
 import io.millrace.store.s3.ObjectStore.Listed;
 import io.millrace.store.s3.ObjectStore.Page;
+import io.millrace.tiering.backup.StoreRequests;
+import io.millrace.tiering.backup.TierCheck;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
 import java.io.IOException;
@@ -12,8 +15,11 @@ import java.time.Instant;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -41,9 +47,24 @@ final class Bucket {
 
     /** The object with the last name in a folder; empty for an empty folder. */
     Optional<Listed> last(String folder) throws IOException {
-        Listed[] last = new Listed[1];
-        pages(folder, page -> page.objects().forEach(object -> last[0] = object));
-        return Optional.ofNullable(last[0]);
+        List<Listed> all = new ArrayList<>();
+        pages(folder, page -> all.addAll(page.objects()));
+        return all.stream().max(Comparator.comparing(Listed::key));
+    }
+
+    /** The sizes of all objects below a folder, by key. */
+    NavigableMap<String, Long> sizes(String folder) throws IOException {
+        return await(StoreRequests.to(store).sizes(folder));
+    }
+
+    /** A line for each range of a tiered partition's offsets that the bucket lacks. */
+    List<String> missing(String folder, TierMark mark) throws IOException {
+        return await(TierCheck.missing(StoreRequests.to(store), folder, mark));
+    }
+
+    static IOException corrupt(String key, String reason) {
+        return new IOException("Object " + key + " cannot be used: " + reason
+                + ". Put it back as it was, or delete it and restore the rest with --allow-missing.");
     }
 
     /** The last name that ends as wanted in each folder below one. */

@@ -4,11 +4,11 @@ import io.millrace.cluster.ClusterState;
 import io.millrace.cluster.TierKey;
 import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
-import io.millrace.store.LogBackup;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -19,6 +19,7 @@ import java.util.TreeMap;
  * @param logs of all replicas on the node
  * @param ends of all partitions of the cluster as they come back, exclusive
  * @param scarce compacted topics of which a majority of the nodes may have no replica of some partition
+ * @param missing a line for each range of records that the bucket should have and has not, in any partition of the cluster
  */
 public record Restore(
         ClusterState state,
@@ -26,11 +27,13 @@ public record Restore(
         String copiedAt,
         List<ReplicaPlan> logs,
         Map<TopicPartition, Long> ends,
-        List<String> scarce) {
+        List<String> scarce,
+        List<String> missing) {
     public Restore {
         logs = List.copyOf(logs);
         ends = Map.copyOf(ends);
         scarce = List.copyOf(scarce);
+        missing = List.copyOf(missing);
     }
 
     /** Where the records of a replica come from; the better first. */
@@ -43,13 +46,8 @@ public record Restore(
         NOWHERE
     }
 
-    /**
-     * A replica of the node.
-     *
-     * @param folder of the pieces
-     */
-    public record ReplicaPlan(
-            TopicPartition partition, TopicId topicId, Source source, String folder, LogBackup pieces) {}
+    /** A replica of the node. */
+    public record ReplicaPlan(TopicPartition partition, TopicId topicId, Source source, Optional<Backup> backup) {}
 
     /** Names of the topics whose best partitions come from there. */
     public List<String> topics(Source wanted) {
@@ -78,6 +76,8 @@ public record Restore(
 
     /** What is copied to the disk. */
     public long copiedBytes() {
-        return logs.stream().mapToLong(log -> log.pieces().sizeBytes()).sum();
+        return logs.stream()
+                .mapToLong(log -> log.backup().map(Backup::sizeBytes).orElse(0L))
+                .sum();
     }
 }

@@ -1,6 +1,7 @@
 package io.millrace.restore;
 
 import io.millrace.cluster.BrokerRegistration;
+import io.millrace.cluster.ClusterImage;
 import io.millrace.cluster.ClusterState;
 import io.millrace.cluster.InternalTopics;
 import io.millrace.cluster.MetadataChange;
@@ -13,13 +14,11 @@ import io.millrace.cluster.TierKey;
 import io.millrace.cluster.TierMark;
 import io.millrace.cluster.TopicRegistration;
 import io.millrace.cluster.journal.MetadataCopy;
+import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
 import io.millrace.restore.Restore.ReplicaPlan;
 import io.millrace.restore.Restore.Source;
-import io.millrace.store.LogBackup;
-import io.millrace.store.LogBackup.Piece;
 import io.millrace.store.ObjectNames;
-import io.millrace.store.UnreadableObjectException;
 import io.millrace.store.s3.ObjectStore.Listed;
 import java.io.IOException;
 import java.time.Duration;
@@ -31,6 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 
 /**
  * Decides what a node gets of a cluster whose disks are lost. Every node that asks decides the same about the metadata, since nobody writes to
@@ -69,9 +69,8 @@ final class RestorePlanner {
                                 + (topics.size() > NAMED ? " and " + (topics.size() - NAMED) + " more" : ""));
     }
 
-    Restore plan(int nodeId) throws IOException {
+    Restore plan(int nodeId, StoredBackups backups) throws IOException {
         String clusterId = bucket.names().clusterId();
-        requireSilence(clusterId);
         Listed copy = bucket.last(bucket.names().metadata())
                 .orElseThrow(() -> new IOException("The store has no metadata of cluster " + clusterId
                         + ": it was never copied there (remote.backup.interval.ms)."));
@@ -82,7 +81,7 @@ final class RestorePlanner {
                     + ": say with node.id which one this is to be.");
         }
         Map<String, String> lists = bucket.newest(bucket.names().tiers(), ".manifest");
-        Map<String, String> backups = bucket.newest(bucket.names().backups(), ".list");
+        List<String> missing = new ArrayList<>();
         List<MetadataChange> changes = new ArrayList<>();
         changes.add(new ProducerIdsClaimed(found.nextProducerId() + PRODUCER_IDS));
         found.image().brokers().values().stream()
@@ -98,29 +97,30 @@ final class RestorePlanner {
         for (TopicRegistration topic : topics) {
             for (PartitionRegistration partition : topic.partitions()) {
                 TierKey key = new TierKey(topic.id(), partition.partition());
-                String tier = bucket.names().folder(key);
-                String tierList = lists.getOrDefault(tier, "");
-                String backup = bucket.names().backups(key);
-                String backupList = backups.getOrDefault(backup, "");
-                Optional<TierMark> mark = Optional.empty();
-                if (!tierList.isEmpty()) {
-                    mark = Optional.of(StoredTier.of(
-                            bucket, tier, tierList, found.image().tier(topic.id(), partition.partition())));
-                    changes.add(new TierChanged(topic.id(), partition.partition(), mark));
-                } else if (found.image().tiers().containsKey(key)) { // Its objects were deleted since that copy.
+                TopicPartition name = new TopicPartition(topic.name(), partition.partition());
+                Consumer<String> losses = line -> missing.add(name + ", " + line + ".");
+                String manifest = lists.getOrDefault(bucket.names().folder(key), "");
+                Optional<TierMark> known = found.image().tier(topic.id(), partition.partition());
+                Optional<TierMark> mark = tier(topic, key, manifest, known, losses);
+                if (mark.isPresent() || known.isPresent()) {
                     changes.add(new TierChanged(topic.id(), partition.partition(), mark));
                 }
-                changes.add(
-                        new PartitionChanged(topic.id(), anew(partition, lastEpoch(partition, tierList, backupList))));
-                ReplicaPlan replica = replica(topic, partition, mark, backup, backupList);
-                List<Piece> pieces = replica.pieces().pieces();
+                Optional<Backup> backup = backups.newest(key, mark.isPresent() ? unused -> {} : losses);
+                if (mark.isEmpty() && backup.isEmpty() && isBackedUp(found.image(), topic)) {
+                    losses.accept(
+                            "all offsets: there is no backup (a partition has none for its first remote.backup.interval.ms)");
+                }
+                // Leader epochs continue above every one that has left something in the bucket.
+                int lastEpoch = Math.max(
+                        Math.max(partition.leaderEpoch(), ObjectNames.termOf(manifest)),
+                        backup.map(Backup::leaderEpoch).orElse(-1));
+                changes.add(new PartitionChanged(topic.id(), anew(partition, lastEpoch)));
+                ReplicaPlan replica = replica(name, topic.id(), mark, backup);
                 ends.put(
-                        replica.partition(),
+                        name,
                         mark.map(TierMark::endOffset)
-                                .orElse(
-                                        pieces.isEmpty()
-                                                ? 0L
-                                                : pieces.get(pieces.size() - 1).endOffset()));
+                                .or(() -> backup.map(Backup::endOffset))
+                                .orElse(0L));
                 if (replica.source() == Source.COPY && partition.replicas().size() <= minority) {
                     scarce.add(topic.name());
                 }
@@ -129,7 +129,7 @@ final class RestorePlanner {
                 }
             }
         }
-        return new Restore(found.apply(changes), nodeId, copy.modified(), logs, ends, List.copyOf(scarce));
+        return new Restore(found.apply(changes), nodeId, copy.modified(), logs, ends, List.copyOf(scarce), missing);
     }
 
     /** All replicas begin with the same records, so that each may lead. */
@@ -137,7 +137,8 @@ final class RestorePlanner {
         return partition.behindEpoch(lastEpoch).withIsr(partition.replicas());
     }
 
-    private void requireSilence(String clusterId) throws IOException {
+    void requireSilence() throws IOException {
+        String clusterId = bucket.names().clusterId();
         Optional<Duration> youngest = bucket.youngest(bucket.names().processes());
         if (youngest.isPresent() && youngest.get().compareTo(SILENT) < 0) {
             throw new IOException("A node of cluster " + clusterId + " was at work in the store "
@@ -147,33 +148,41 @@ final class RestorePlanner {
         }
     }
 
-    /** Terms begin above every one that left something in the store. */
-    private static int lastEpoch(PartitionRegistration partition, String... lists) {
-        int last = partition.leaderEpoch();
-        for (String list : lists) {
-            last = Math.max(last, ObjectNames.termOf(list));
+    /** The tiered records of a partition, by the newest manifest in the bucket; reports what the metadata or that manifest name in vain. */
+    private Optional<TierMark> tier(
+            TopicRegistration topic, TierKey key, String manifest, Optional<TierMark> known, Consumer<String> losses)
+            throws IOException {
+        String folder = bucket.names().folder(key);
+        boolean turnedOff = "false".equalsIgnoreCase(topic.overrides().get("remote.storage.enable"));
+        known.filter(mark -> !mark.isEmpty()
+                        && !turnedOff
+                        && ObjectNames.manifest(mark).compareTo(manifest) > 0)
+                .ifPresent(mark -> losses.accept("offsets " + mark.startOffset() + " to " + (mark.endOffset() - 1)
+                        + ": the bucket does not list their manifest " + folder + ObjectNames.manifest(mark)));
+        if (manifest.isEmpty()) {
+            return Optional.empty();
         }
-        return last;
+        TierMark mark = StoredTier.of(bucket, folder, manifest, known);
+        if (!turnedOff) {
+            bucket.missing(folder, mark).forEach(losses);
+        }
+        return Optional.of(mark);
     }
 
-    private ReplicaPlan replica(
-            TopicRegistration topic,
-            PartitionRegistration partition,
-            Optional<TierMark> mark,
-            String folder,
-            String list)
-            throws IOException {
-        TopicPartition name = new TopicPartition(topic.name(), partition.partition());
-        if (mark.isPresent() || list.isEmpty()) {
-            boolean stored = mark.filter(known -> !known.isEmpty()).isPresent();
-            return new ReplicaPlan(name, topic.id(), stored ? Source.STORE : Source.NOWHERE, folder, LogBackup.EMPTY);
+    /** Mirror topics are not backed up. */
+    private static boolean isBackedUp(ClusterImage image, TopicRegistration topic) {
+        return (topic.overrides().getOrDefault("cleanup.policy", "").contains("compact")
+                        || topic.name().equals(InternalTopics.SHARE_GROUP_STATE))
+                && image.mirrors().sourceOf(topic.id()).isEmpty();
+    }
+
+    private static ReplicaPlan replica(
+            TopicPartition name, TopicId topicId, Optional<TierMark> mark, Optional<Backup> backup) {
+        if (mark.isPresent()) {
+            return new ReplicaPlan(
+                    name, topicId, mark.get().isEmpty() ? Source.NOWHERE : Source.STORE, Optional.empty());
         }
-        try {
-            LogBackup pieces = LogBackup.of(bucket.read(folder + list));
-            Source source = pieces.pieces().isEmpty() ? Source.NOWHERE : Source.COPY;
-            return new ReplicaPlan(name, topic.id(), source, folder, pieces);
-        } catch (UnreadableObjectException broken) {
-            throw new IOException("Object " + folder + list + " cannot be used: " + broken.getMessage() + ".", broken);
-        }
+        Optional<Backup> records = backup.filter(found -> found.sizeBytes() > 0);
+        return new ReplicaPlan(name, topicId, records.isPresent() ? Source.COPY : Source.NOWHERE, records);
     }
 }

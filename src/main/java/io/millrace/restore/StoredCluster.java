@@ -1,32 +1,31 @@
 package io.millrace.restore;
 
+import io.millrace.cluster.TierKey;
 import io.millrace.cluster.journal.MetadataCopy;
 import io.millrace.common.Clock;
 import io.millrace.config.RemoteStoreConfig;
 import io.millrace.restore.Restore.ReplicaPlan;
 import io.millrace.storage.directory.NewDirectories;
-import io.millrace.storage.directory.NewSegment;
-import io.millrace.store.LogBackup.Piece;
 import io.millrace.store.ObjectNames;
-import io.millrace.store.ObjectSums;
 import io.millrace.store.s3.ObjectStore;
 import io.millrace.tiering.Tiering;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /** A cluster as the object store has it, from which its nodes are made again. Confined to one thread, which waits for the store. */
 public final class StoredCluster implements AutoCloseable {
-    /** Pieces that are put into one segment. */
-    private static final long SEGMENT_BYTES = 256 << 20;
-
     private final Vertx vertx = Vertx.vertx();
     private final ObjectStore store;
     private final RemoteStoreConfig config;
+
+    /** Those that the last plan was made from. */
+    private Optional<StoredBackups> backups = Optional.empty();
 
     /** Makes the way to the store; nothing is asked of it yet. */
     public StoredCluster(RemoteStoreConfig config, Map<String, String> environment, Clock clock) throws IOException {
@@ -52,7 +51,10 @@ public final class StoredCluster implements AutoCloseable {
      */
     public Restore plan(String clusterId, int nodeId) throws IOException {
         String id = clusterId.isEmpty() ? onlyOne() : clusterId;
-        return new RestorePlanner(bucket(id)).plan(nodeId);
+        RestorePlanner planner = new RestorePlanner(bucket(id));
+        planner.requireSilence();
+        backups = Optional.of(new StoredBackups(bucket(id)));
+        return planner.plan(nodeId, backups.get());
     }
 
     private Bucket bucket(String clusterId) {
@@ -78,52 +80,42 @@ public final class StoredCluster implements AutoCloseable {
         return clusters.get(0);
     }
 
-    /** Fills the directories of a node; the journal comes last, without which nothing there counts. */
-    public void carryOut(Restore restore, List<Path> logDirs) throws IOException {
-        String clusterId = restore.state().image().clusterId();
+    /**
+     * Fills the directories of a node by the last plan, and verifies the logs. The metadata log comes last; without it the node does not start.
+     *
+     * @param allowDefects whether logs that fail the verification are kept
+     * @return a line for each such log
+     */
+    public List<String> carryOut(Restore restore, List<Path> logDirs, boolean allowDefects) throws IOException {
         NewDirectories directories = new NewDirectories(logDirs);
         directories.requireEmpty();
         directories.begin();
-        for (ReplicaPlan log : restore.logs()) {
-            Path directory = directories.add(log.partition(), log.topicId());
-            write(bucket(clusterId), log, directory, CorrectedLog.of(log, restore));
+        Map<TierKey, RestoredLog> logs = new HashMap<>();
+        for (ReplicaPlan plan : restore.logs()) {
+            Path directory = directories.add(plan.partition(), plan.topicId());
+            plan.backup().ifPresent(backup -> logs.put(key(plan), new RestoredLog(directory, backup)));
         }
-        MetadataCopy.begin(logDirs.get(0), restore.state());
-        directories.finish(clusterId, restore.nodeId());
-    }
-
-    private static void write(Bucket bucket, ReplicaPlan log, Path directory, Optional<CorrectedLog> corrected)
-            throws IOException {
-        List<Piece> pieces = log.pieces().pieces();
-        int next = 0;
-        while (next < pieces.size()) {
-            try (NewSegment segment = new NewSegment(directory, pieces.get(next).baseOffset())) {
-                while (next < pieces.size() && segment.sizeBytes() < SEGMENT_BYTES) {
-                    byte[] batches = read(bucket, log.folder(), pieces.get(next++));
-                    segment.add(batches);
-                    if (corrected.isPresent()) {
-                        corrected.get().read(batches);
-                    }
-                }
-                if (next == pieces.size() && corrected.isPresent()) {
-                    Optional<byte[]> correction = corrected.get().correction();
-                    if (correction.isPresent()) {
-                        segment.add(correction.get());
-                    }
-                }
+        backups.orElseThrow().download(logs);
+        List<String> defects = new ArrayList<>();
+        for (ReplicaPlan plan : restore.logs()) {
+            RestoredLog log = logs.get(key(plan));
+            if (log != null) {
+                log.finish(CorrectedLog.of(plan, restore))
+                        .ifPresent(
+                                defect -> defects.add(plan.partition() + " failed the verification: " + defect + "."));
             }
         }
+        if (!defects.isEmpty() && !allowDefects) {
+            throw new IOException(defects.get(0) + " The restore is not finished. To keep such logs (" + defects.size()
+                    + " in all), run it again with --allow-missing.");
+        }
+        MetadataCopy.begin(logDirs.get(0), restore.state());
+        directories.finish(restore.state().image().clusterId(), restore.nodeId());
+        return defects;
     }
 
-    private static byte[] read(Bucket bucket, String folder, Piece piece) throws IOException {
-        String key = folder + ObjectNames.piece(piece);
-        byte[] bytes = bucket.read(key);
-        if (bytes.length != piece.sizeBytes() || !ObjectSums.holds(piece.crc(), bytes, bytes.length)) {
-            throw new IOException("Object " + key
-                    + " is not what was written: it was changed or damaged. Put it back as it"
-                    + " was, or delete the objects under " + folder + " to have that partition come back empty.");
-        }
-        return bytes;
+    private static TierKey key(ReplicaPlan plan) {
+        return new TierKey(plan.topicId(), plan.partition().partition());
     }
 
     @Override

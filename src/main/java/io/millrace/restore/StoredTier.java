@@ -8,6 +8,7 @@ import io.millrace.store.ObjectSums;
 import io.millrace.store.SegmentTail;
 import io.millrace.store.StoredSegment;
 import io.millrace.store.UnreadableObjectException;
+import io.millrace.store.s3.StoreFailure;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -37,11 +38,11 @@ final class StoredTier {
             StoredSegment last = segments.get(segments.size() - 1);
             int lastEpoch = known.isPresent() && knownEnd == last.endOffset()
                     ? known.get().lastEpoch()
-                    : lastEpoch(bucket, folder + ObjectNames.segment(last), last);
+                    : lastEpochOrTerm(bucket, folder + ObjectNames.segment(last), last);
             return mark(
                     list, Math.max(knownStart, segments.get(0).baseOffset()), last.endOffset(), lastEpoch, manifest);
         } catch (UnreadableObjectException broken) {
-            throw new IOException("Object " + folder + list + " cannot be used: " + broken.getMessage() + ".", broken);
+            throw Bucket.corrupt(folder + list, String.valueOf(broken.getMessage()));
         }
     }
 
@@ -53,6 +54,19 @@ final class StoredTier {
                 lastEpoch,
                 manifest.sizeBytes(),
                 manifest.segments().size());
+    }
+
+    /** No record is newer than the leader that uploaded it. An object that is missing is reported by the check of the partition. */
+    private static int lastEpochOrTerm(Bucket bucket, String key, StoredSegment segment)
+            throws IOException, UnreadableObjectException {
+        try {
+            return lastEpoch(bucket, key, segment);
+        } catch (IOException failure) {
+            if (failure.getCause() instanceof StoreFailure cause && StoreFailure.ofObject(cause)) {
+                return segment.term();
+            }
+            throw failure;
+        }
     }
 
     /** Leader epoch of the last record in an object. */

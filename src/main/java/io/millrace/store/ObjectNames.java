@@ -3,6 +3,9 @@ package io.millrace.store;
 import io.millrace.cluster.TierKey;
 import io.millrace.cluster.TierMark;
 import java.util.HexFormat;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Keys of a cluster's objects. No key is used twice, and what it names never changes. Immutable.
@@ -10,7 +13,9 @@ import java.util.HexFormat;
  * <pre>
  *   PREFIX CLUSTER/t/TOPIC ID/PARTITION/TERM-FIRST OFFSET-RANDOM.seg     records, and what belongs to them
  *   PREFIX CLUSTER/t/TOPIC ID/PARTITION/TERM-SEQUENCE-RANDOM.manifest    list of the partition's objects; the last name is the newest
- *   PREFIX CLUSTER/b/TOPIC ID/PARTITION/TERM-FIRST OFFSET-RANDOM.piece   a part of a compacted log, for a restore
+ *   PREFIX CLUSTER/d/NODE/SEQUENCE-RANDOM.bundle                         batches of many compacted logs, for a restore
+ *   PREFIX CLUSTER/i/NODE/SEQUENCE-RANDOM.index                          what the node's bundles hold; the last name is the newest
+ *   PREFIX CLUSTER/b/TOPIC ID/PARTITION/TERM-FIRST OFFSET-RANDOM.piece   a part of one compacted log, until all nodes support bundles
  *   PREFIX CLUSTER/b/TOPIC ID/PARTITION/TERM-SEQUENCE-RANDOM.list        what the log consists of
  *   PREFIX CLUSTER/c/VERSION-RANDOM.metadata                             the cluster's metadata, for a restore
  *   PREFIX CLUSTER/p/NODE/RANDOM                                         a process that works here; the one thing that changes
@@ -35,6 +40,44 @@ public record ObjectNames(String prefix, String clusterId) {
     /** The same for all partitions. */
     public String backups() {
         return prefix + clusterId + "/b/";
+    }
+
+    /** Key prefix of the backup bundles of a node. */
+    public String bundles(int nodeId) {
+        return prefix + clusterId + "/d/" + nodeId + "/";
+    }
+
+    /** Key of a backup bundle. */
+    public String bundle(int nodeId, BackupIndex.Bundle bundle) {
+        return bundles(nodeId) + "%019d-%s.bundle".formatted(bundle.sequence(), hex(bundle.random()));
+    }
+
+    /** Key prefix of the backup indexes of all nodes. */
+    public String indexes() {
+        return prefix + clusterId + "/i/";
+    }
+
+    /** Key prefix of the backup indexes of a node. */
+    public String indexes(int nodeId) {
+        return indexes() + nodeId + "/";
+    }
+
+    /** Key of a backup index. */
+    public String index(int nodeId, long sequence, long random) {
+        return indexes(nodeId) + "%019d-%s.index".formatted(sequence, hex(random));
+    }
+
+    /** The node and sequence number in the key of a bundle or an index. */
+    public record NodeObject(int nodeId, long sequence) {
+        private static final Pattern KEY = Pattern.compile(".*/(\\d{1,10})/(\\d{19})-[0-9a-f]{16}\\.(bundle|index)");
+
+        /** Empty for any other key. */
+        public static Optional<NodeObject> of(String key) {
+            Matcher parts = KEY.matcher(key);
+            return parts.matches()
+                    ? Optional.of(new NodeObject(Integer.parseInt(parts.group(1)), Long.parseLong(parts.group(2))))
+                    : Optional.empty();
+        }
     }
 
     /** Beginning of the keys of copies of the cluster's metadata. */

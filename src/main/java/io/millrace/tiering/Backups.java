@@ -1,5 +1,6 @@
 package io.millrace.tiering;
 
+import io.millrace.cluster.ChangeKind;
 import io.millrace.cluster.ClusterImage;
 import io.millrace.cluster.ClusterState;
 import io.millrace.cluster.ClusterView;
@@ -14,17 +15,24 @@ import io.millrace.partition.PartitionDirectory;
 import io.millrace.store.ObjectNames;
 import io.millrace.store.s3.ObjectStore.Listed;
 import io.millrace.store.s3.StoreFailure;
+import io.millrace.tiering.backup.BackupCleanup;
+import io.millrace.tiering.backup.BackupTools;
+import io.millrace.tiering.backup.BundleBackups;
+import io.millrace.tiering.backup.CommittedLog;
+import io.millrace.tiering.backup.Steps;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,16 +54,37 @@ final class Backups {
     private final ClusterView cluster;
     private final TierTools tools;
     private final Map<HostedPartition, LeaderBackup> leaders = new HashMap<>();
+    private final BooleanSupplier bundlesSupported;
+    private final BundleBackups bundles;
+    private final BackupCleanup cleanup;
     private final Promise<Void> ended = Promise.promise();
     private long copiedVersion = -1;
     private long sweepMs;
     private boolean underWay;
     private boolean stopped;
 
-    /** Of single logs, by their leaders, and of the whole, by this. */
+    /** Of single logs, by their partitions, and of the whole, by this. */
     private final Holdups<Object> holdups;
 
-    Backups(Vertx vertx, Context control, PartitionDirectory directory, ClusterView cluster, TierTools tools) {
+    /** @param standalone whether the node is in no cluster, and so has no feature level to wait for */
+    Backups(
+            Vertx vertx,
+            Context control,
+            PartitionDirectory directory,
+            ClusterView cluster,
+            TierTools tools,
+            boolean standalone) {
+        BackupTools backupTools = new BackupTools(
+                tools.nodeId(),
+                tools.store(),
+                tools.store()::names,
+                tools.files(),
+                tools.clock(),
+                tools.random(),
+                tools.mayDelete());
+        this.bundlesSupported = () -> standalone || cluster.level() >= ChangeKind.BACKUP_BUNDLES.number();
+        this.bundles = new BundleBackups(backupTools);
+        this.cleanup = new BackupCleanup(backupTools, bundles, tools.orphanAgeMs() / 24);
         this.vertx = vertx;
         this.control = control;
         this.directory = directory;
@@ -77,12 +106,13 @@ final class Backups {
             return;
         }
         underWay = true;
-        logs().compose(done -> metadata()).compose(done -> sweep()).onComplete(done -> {
+        Steps.guarded(this::round).onComplete(done -> {
             underWay = false;
             if (stopped) {
                 ended.tryComplete();
                 return;
             }
+            vertx.setTimer(Math.max(1, intervalMs), ignored -> repeat(intervalMs));
             if (done.succeeded()) {
                 holdups.remove(this);
             } else if (holdups.add(
@@ -91,42 +121,67 @@ final class Backups {
                         "What a restore needs is copied to the object store later: {}",
                         done.cause().getMessage());
             }
-            vertx.setTimer(Math.max(1, intervalMs), ignored -> repeat(intervalMs));
         });
     }
 
-    /** Before the metadata: whoever finds a topic there finds its records too. */
-    private Future<Void> logs() {
+    /** The logs go before the metadata, so that a restore finds the records of the topics that it finds. */
+    private Future<Void> round() {
         ClusterImage image = cluster.image();
-        Set<HostedPartition> here = new HashSet<>();
-        for (HostedPartition hosted : directory.all()) {
-            if (isKept(hosted) && isLed(image, hosted)) {
-                here.add(hosted);
-                leaders.computeIfAbsent(hosted, first -> new LeaderBackup(hosted, tools));
-            }
-        }
-        leaders.keySet().retainAll(here);
-        Set<Object> present = new HashSet<>(leaders.values());
-        present.add(this);
-        holdups.keepOnly(present::contains);
-        Future<Void> all = Future.succeededFuture();
-        for (LeaderBackup leader : List.copyOf(leaders.values())) {
-            all = all.compose(before -> stopped ? Future.failedFuture("the node stops") : leader.round())
-                    .onSuccess(copied -> holdups.remove(leader))
-                    .recover(failed -> passOver(leader, failed));
-        }
-        return all;
+        Set<HostedPartition> led = directory.all().stream()
+                .filter(hosted -> isKept(hosted) && isLed(image, hosted))
+                .collect(Collectors.toSet());
+        holdups.keepOnly(work -> work.equals(this) || led.contains(work));
+        boolean bundled = bundlesSupported.getAsBoolean();
+        return (bundled ? inBundles(led) : oneByOne(led))
+                .compose(done -> metadata())
+                .compose(done -> bundled ? cleanBundles() : Future.succeededFuture())
+                .compose(done -> sweep());
     }
 
-    /** One log that cannot be read keeps nobody else from being copied; a store that is away does. */
-    private Future<Void> passOver(LeaderBackup leader, Throwable failed) {
-        if (stopped || (failed instanceof StoreFailure && !StoreFailure.ofObject(failed))) {
-            return Future.failedFuture(failed);
+    private Future<Void> inBundles(Set<HostedPartition> led) {
+        leaders.clear();
+        List<CommittedLog> logs =
+                led.stream().flatMap(hosted -> CommittedLog.of(hosted).stream()).toList();
+        return bundles.round(logs).map(failures -> {
+            logs.forEach(source -> note(source.hosted(), failures.get(source.key())));
+            return null;
+        });
+    }
+
+    private Future<Void> cleanBundles() {
+        return bundles.deleteObsolete()
+                .compose(done -> cleanup.run(
+                        topic -> cluster.image().topic(topic).isPresent(),
+                        node -> cluster.image().controllerId() == tools.nodeId()
+                                && !cluster.image().brokers().containsKey(node)));
+    }
+
+    /** A log that cannot be read does not stop the others; an unavailable store does. */
+    private Future<Void> oneByOne(Set<HostedPartition> led) {
+        leaders.keySet().retainAll(led);
+        return Steps.forEach(led, hosted -> {
+            if (stopped) {
+                return Future.failedFuture("the node stops");
+            }
+            LeaderBackup leader = leaders.computeIfAbsent(hosted, first -> new LeaderBackup(hosted, tools));
+            return Steps.guarded(leader::round).transform(done -> {
+                if (done.failed()
+                        && (stopped
+                                || (done.cause() instanceof StoreFailure && !StoreFailure.ofObject(done.cause())))) {
+                    return Future.failedFuture(done.cause());
+                }
+                note(hosted, done.cause());
+                return Future.succeededFuture();
+            });
+        });
+    }
+
+    private void note(HostedPartition hosted, @Nullable Throwable failure) {
+        if (failure == null) {
+            holdups.remove(hosted);
+        } else if (holdups.add(hosted, hosted.topicPartition().toString(), String.valueOf(failure.getMessage()))) {
+            log.warn("The backup of {} failed and is retried: {}", hosted.topicPartition(), failure.getMessage());
         }
-        if (holdups.add(leader, leader.toString(), String.valueOf(failed.getMessage()))) {
-            log.warn("{} is copied for a restore later: {}", leader, failed.getMessage());
-        }
-        return Future.succeededFuture();
     }
 
     /** What a restore would find older than it should; empty as a rule. Any thread. */
@@ -204,13 +259,9 @@ final class Backups {
     }
 
     private Future<Void> delete(List<String> keys) {
-        Future<Void> deleted = Future.succeededFuture();
-        if (tools.mayDelete().getAsBoolean()) {
-            for (String key : keys) {
-                deleted = deleted.compose(before -> tools.store().ask(store -> store.delete(key)));
-            }
-        }
-        return deleted;
+        return tools.mayDelete().getAsBoolean()
+                ? Steps.forEach(keys, key -> tools.store().ask(store -> store.delete(key)))
+                : Future.succeededFuture();
     }
 
     /** Begins nothing any more; completes when what is under way has ended. */

@@ -10,6 +10,7 @@ import io.millrace.storage.tier.SegmentCopy;
 import io.millrace.store.StoredSegment;
 import io.millrace.store.s3.StoreFailure;
 import io.millrace.store.s3.StoreSettings;
+import io.millrace.tiering.backup.Steps;
 import io.vertx.core.Future;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -87,7 +88,7 @@ final class CopyChecks {
         while (underWay.size() < AT_ONCE && !due.isEmpty()) {
             HostedPartition hosted = due.removeFirst();
             underWay.add(hosted);
-            check(hosted).onComplete(done -> {
+            Steps.guarded(() -> check(hosted)).onComplete(done -> {
                 underWay.remove(hosted);
                 note(hosted, done.cause());
                 pump();

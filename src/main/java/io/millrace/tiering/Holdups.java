@@ -24,7 +24,7 @@ final class Holdups<K> {
     private static final int NAMED = 3;
 
     /** Each try writes under a new name. */
-    private static final Pattern OBJECT = Pattern.compile("[^/\\s]+\\.(seg|manifest|metadata|list|piece)");
+    private static final Pattern OBJECT = Pattern.compile("[^/\\s]+\\.(seg|manifest|metadata|list|piece|bundle|index)");
 
     private final Clock clock;
     private final Map<K, Holdup> holdups = new ConcurrentHashMap<>();

@@ -1,31 +1,26 @@
 package io.millrace.tiering;
 
 import io.millrace.cluster.TierKey;
-import io.millrace.common.Outcome;
 import io.millrace.partition.HostedPartition;
-import io.millrace.partition.waiting.PartitionSnapshot;
-import io.millrace.record.RecordBatch;
-import io.millrace.record.RecordSlice;
-import io.millrace.storage.LogPosition;
 import io.millrace.store.LogBackup;
 import io.millrace.store.LogBackup.Piece;
 import io.millrace.store.ObjectNames;
 import io.millrace.store.ObjectSums;
+import io.millrace.tiering.backup.BundleBackups;
+import io.millrace.tiering.backup.CommittedLog;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
-import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * What a leader keeps in the object store of a compacted log or of {@code __share_group_state}, from which a restore makes it again: the whole log, then what came since,
  * until that is much more than the log itself; then the whole log again. Nothing on the disks depends on it.
+ *
+ * <p>Used only while a cluster has nodes that do not support {@link BundleBackups}, during a rolling upgrade.
  *
  * <p>Each term begins with the whole log, and a leader deletes only what its own term or an earlier one wrote: so nobody deletes what the
  * newest list names. Owned by the context of {@link Backups}; one round at a time.
@@ -58,9 +53,6 @@ final class LeaderBackup {
     private long listedEnd;
     private long lastReadMs;
 
-    /** Bytes of batches, and which offsets they have. */
-    private record Read(ByteBuffer bytes, long baseOffset, long endOffset) {}
-
     LeaderBackup(HostedPartition hosted, TierTools tools) {
         this.hosted = hosted;
         this.key = new TierKey(hosted.topicId(), hosted.topicPartition().partition());
@@ -69,26 +61,16 @@ final class LeaderBackup {
 
     /** Copies what is new and writes a list with it. */
     Future<Void> round() {
-        PartitionSnapshot snapshot = hosted.snapshot();
-        if (snapshot.closed().isPresent()) {
+        Optional<CommittedLog> committed = CommittedLog.of(hosted);
+        if (committed.isEmpty()) {
             term = -1;
             return Future.succeededFuture();
         }
-        LogPosition end = committed(snapshot);
-        Future<Void> ready = snapshot.leaderEpoch() != term || (next < end.offset() && isWorn())
-                ? begin(snapshot.leaderEpoch(), end.offset())
+        CommittedLog log = committed.get();
+        Future<Void> ready = log.leaderEpoch() != term || (next < log.endOffset() && isWorn())
+                ? begin(log.leaderEpoch(), log.endOffset())
                 : Future.succeededFuture();
-        return ready.compose(begun -> copyTo(end)).compose(copied -> conclude()).compose(listed -> deleteOver());
-    }
-
-    /** Only what no election takes back and no crash of this node. */
-    private LogPosition committed(PartitionSnapshot snapshot) {
-        return Stream.of(
-                        snapshot.lastStable(),
-                        snapshot.highWatermark(),
-                        hosted.log().flushedEnd())
-                .min(Comparator.comparingLong(LogPosition::offset))
-                .orElseThrow();
+        return ready.compose(begun -> copyTo(log)).compose(copied -> conclude()).compose(listed -> deleteOver());
     }
 
     /**
@@ -132,18 +114,18 @@ final class LeaderBackup {
         });
     }
 
-    private Future<Void> copyTo(LogPosition end) {
+    private Future<Void> copyTo(CommittedLog log) {
         long readMs = tools.clock().monotonicMs();
-        if (next >= end.offset()) {
+        if (next >= log.endOffset()) {
             lastReadMs = readMs;
             return Future.succeededFuture();
         }
-        return tools.files().run(() -> read(end)).compose(read -> {
+        return tools.files().run(() -> log.read(next, PIECE_BYTES)).compose(read -> {
             if (read.isEmpty()) {
-                next = end.offset(); // Nothing is left there but gaps.
+                next = log.endOffset(); // Nothing is left there but gaps.
                 return Future.succeededFuture();
             }
-            byte[] batches = read.get().bytes().array();
+            byte[] batches = read.get().batches();
             Piece piece = new Piece(
                     read.get().baseOffset(),
                     read.get().endOffset(),
@@ -156,36 +138,9 @@ final class LeaderBackup {
             return tools.store().ask(store -> store.put(name, bytes)).compose(done -> {
                 pieces = pieces.with(piece);
                 next = piece.endOffset();
-                return copyTo(end);
+                return copyTo(log);
             });
         });
-    }
-
-    private Optional<Read> read(LogPosition end) throws IOException {
-        Outcome<RecordSlice> found = hosted.log().read(next, PIECE_BYTES, end, true);
-        if (!(found instanceof Outcome.Done<RecordSlice> done)) {
-            throw new IOException(
-                    ((Outcome.Refused<RecordSlice>) found).refusal().message());
-        }
-        try (RecordSlice slice = done.value()) {
-            ByteBuffer bytes = RecordSlice.copyOf(slice);
-            RecordBatch batch = new RecordBatch();
-            int size = 0;
-            long first = -1;
-            long last = next;
-            while (bytes.limit() - size >= RecordBatch.HEADER_BYTES) {
-                batch.wrap(bytes, size);
-                if (batch.sizeBytes() > bytes.limit() - size) {
-                    break;
-                }
-                first = first < 0 ? batch.baseOffset() : first;
-                last = batch.nextOffset();
-                size += batch.sizeBytes();
-            }
-            byte[] whole = new byte[size];
-            bytes.get(0, whole);
-            return size == 0 ? Optional.empty() : Optional.of(new Read(ByteBuffer.wrap(whole), first, last));
-        }
     }
 
     private Future<Void> conclude() {
@@ -205,11 +160,6 @@ final class LeaderBackup {
                     }
                 })
                 .mapEmpty();
-    }
-
-    @Override
-    public String toString() {
-        return hosted.topicPartition().toString();
     }
 
     private Future<Void> deleteOver() {

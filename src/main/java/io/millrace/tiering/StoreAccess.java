@@ -8,13 +8,14 @@ import io.millrace.store.StoredSegment;
 import io.millrace.store.UnreadableObjectException;
 import io.millrace.store.s3.ObjectStore;
 import io.millrace.store.s3.StoreFailure;
+import io.millrace.tiering.backup.StoreRequests;
 import io.vertx.core.Future;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** The bucket as the parts of a node use it, for one of them: so that uploads and reads do not wait for each other. Immutable. */
-final class StoreAccess {
+final class StoreAccess implements StoreRequests {
     private static final int MAX_LIST_BYTES = 64 << 20;
 
     private final ObjectStore store;
@@ -49,7 +50,8 @@ final class StoreAccess {
     }
 
     /** Asks the store, and takes note of how it is. A failure is about the store, or about one object where others can be used. */
-    <T> Future<T> ask(Function<ObjectStore, Future<T>> question) {
+    @Override
+    public <T> Future<T> ask(Function<ObjectStore, Future<T>> question) {
         return ask(question, question);
     }
 
@@ -81,6 +83,10 @@ final class StoreAccess {
             health.failed(ofStore);
             return Future.failedFuture(ofStore);
         });
+    }
+
+    ObjectNames names() {
+        return names.get();
     }
 
     String folder(TierKey partition) {

@@ -4,6 +4,7 @@ import io.millrace.common.Clock;
 import io.millrace.common.TopicId;
 import io.millrace.partition.HostedPartition;
 import io.millrace.partition.PartitionDirectory;
+import io.millrace.store.s3.RequestRate;
 import java.util.List;
 import java.util.Optional;
 
@@ -12,6 +13,7 @@ public final class StoreStanding {
     private final PartitionDirectory directory;
     private final StoreHealth health;
     private final Holdups<HostedPartition> holdups;
+    private final RequestRate requests;
     private final Clock clock;
 
     /**
@@ -25,11 +27,22 @@ public final class StoreStanding {
     /** For how long the store cannot be used, and why. Immutable. */
     public record Away(long seconds, String sentence) {}
 
-    StoreStanding(PartitionDirectory directory, StoreHealth health, Holdups<HostedPartition> holdups, Clock clock) {
+    StoreStanding(
+            PartitionDirectory directory,
+            StoreHealth health,
+            Holdups<HostedPartition> holdups,
+            RequestRate requests,
+            Clock clock) {
+        this.requests = requests;
         this.directory = directory;
         this.health = health;
         this.holdups = holdups;
         this.clock = clock;
+    }
+
+    /** The requests of this node for all topics and backups. */
+    public RequestRate requests() {
+        return requests;
     }
 
     public List<Led> of(TopicId topic) {

@@ -2,6 +2,7 @@ package io.millrace.tiering;
 
 import io.millrace.store.s3.ObjectStore;
 import io.millrace.store.s3.StoreFailure;
+import io.millrace.tiering.backup.Steps;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.util.concurrent.TimeUnit;
@@ -34,7 +35,8 @@ final class StoreTrial {
         if (present != null) {
             return present;
         }
-        Future<Void> started = attempt().onSuccess(done -> health.well()).onFailure(health::failed);
+        Future<Void> started =
+                Steps.guarded(this::attempt).onSuccess(done -> health.well()).onFailure(health::failed);
         if (!started.isComplete()) {
             underWay = started;
             started.onComplete(done -> underWay = null);

@@ -8,18 +8,17 @@ import io.millrace.cluster.controller.TierDecisions;
 import io.millrace.common.Outcome;
 import io.millrace.partition.HostedPartition;
 import io.millrace.partition.PartitionDirectory;
-import io.millrace.store.s3.ObjectStore.Listed;
 import io.millrace.store.s3.StoreFailure;
+import io.millrace.tiering.backup.Steps;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -47,13 +46,14 @@ final class TierUpkeep {
     private final CopyChecks checks;
     private final Holdups<HostedPartition> holdups;
     private final Map<HostedPartition, LeaderCopies> leaders = new HashMap<>();
-    private final Deque<LeaderCopies> due = new ArrayDeque<>();
+    private final Set<LeaderCopies> due = new LinkedHashSet<>();
     private final Set<LeaderCopies> underWay = new HashSet<>();
 
     /** Since when nothing is left of partitions that are gone. */
     private final Map<TierKey, Long> emptyMs = new HashMap<>();
 
     private final Promise<Void> ended = Promise.promise();
+    private boolean pumping;
     private boolean sweeping;
     private boolean stopped;
 
@@ -79,9 +79,17 @@ final class TierUpkeep {
 
     private void repeat(long intervalMs) {
         if (!stopped) {
-            look();
-            checks.look();
             vertx.setTimer(intervalMs, ignored -> repeat(intervalMs));
+            attempt("uploads and deletions", this::look);
+            attempt("checks of uploaded segments", checks::look);
+        }
+    }
+
+    private static void attempt(String what, Runnable task) {
+        try {
+            task.run();
+        } catch (RuntimeException failure) {
+            log.error("Scheduling the {} in tiered storage failed. It is retried in the next interval.", what, failure);
         }
     }
 
@@ -95,7 +103,7 @@ final class TierUpkeep {
             if (tiered && !mirrors && hosted.snapshot().closed().isEmpty()) {
                 here.add(hosted);
                 LeaderCopies leader = leaders.computeIfAbsent(hosted, first -> new LeaderCopies(hosted, tools));
-                if (!due.contains(leader) && !underWay.contains(leader)) {
+                if (!underWay.contains(leader)) {
                     due.add(leader);
                 }
             }
@@ -111,14 +119,27 @@ final class TierUpkeep {
         }
     }
 
+    /** A round that completes at once calls this again; the loop that is running takes the next one, so the stack stays flat. */
     private void pump() {
+        if (pumping) {
+            return;
+        }
+        pumping = true;
+        try {
+            startRounds();
+        } finally {
+            pumping = false;
+        }
+    }
+
+    private void startRounds() {
         while (!stopped && underWay.size() < AT_ONCE) {
             LeaderCopies leader = next();
             if (leader == null) {
                 return;
             }
             underWay.add(leader);
-            leader.round().onComplete(done -> {
+            Steps.guarded(leader::round).onComplete(done -> {
                 underWay.remove(leader);
                 if (!stopped) {
                     note(leader.hosted(), done.cause());
@@ -178,8 +199,9 @@ final class TierUpkeep {
             return;
         }
         sweeping = true;
-        tools.metadata()
-                .submit(state -> ShelfDecisions.sweep(state, tools.clock().nowMs(), tools.shelfMs()))
+        Steps.guarded(() -> tools.metadata()
+                        .submit(state ->
+                                ShelfDecisions.sweep(state, tools.clock().nowMs(), tools.shelfMs())))
                 .compose(outcome -> outcome instanceof Outcome.Done<List<TierKey>> done
                         ? sweep(done.value())
                         : Future.failedFuture(((Outcome.Refused<List<TierKey>>) outcome)
@@ -229,10 +251,8 @@ final class TierUpkeep {
             return Future.failedFuture("the node stops");
         }
         return tools.store().ask(store -> store.list(folder, "")).compose(page -> {
-            Future<Void> deleted = Future.succeededFuture();
-            for (Listed object : page.objects()) {
-                deleted = deleted.compose(before -> tools.store().ask(store -> store.delete(object.key())));
-            }
+            Future<Void> deleted =
+                    Steps.forEach(page.objects(), object -> tools.store().ask(store -> store.delete(object.key())));
             return page.objects().isEmpty()
                     ? Future.succeededFuture(deletedBefore)
                     : deleted.compose(all -> deleteAll(folder, true));

@@ -2,6 +2,7 @@ package io.millrace.tiering;
 
 import io.millrace.cluster.ClusterView;
 import io.millrace.cluster.TierMark;
+import io.millrace.cluster.TopicRegistration;
 import io.millrace.cluster.controller.Decision;
 import io.millrace.cluster.controller.TierDecisions;
 import io.millrace.cluster.controller.TierProposal;
@@ -17,6 +18,10 @@ import io.millrace.partition.waiting.BlockingPool;
 import io.millrace.store.ObjectNames;
 import io.millrace.store.s3.ObjectStore;
 import io.millrace.store.s3.Pace;
+import io.millrace.store.s3.RequestCounts;
+import io.millrace.store.s3.RequestRate;
+import io.millrace.tiering.backup.Steps;
+import io.millrace.tiering.backup.TierCheck;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -80,17 +85,21 @@ public final class Tiering {
     private final TieredReads reads;
     private final ReadCache cache;
     private final StoreTraffic traffic = new StoreTraffic();
+    private final RequestRate requests;
+    private final Supplier<RemoteStoreConfig> inForce;
     private long checkTimer;
 
     /**
      * What tiering needs of its node. Immutable.
      *
      * @param control on a thread of its own, which has the connections to the store: what goes through them holds up no clients
+     * @param standalone whether the node is in no cluster
      */
     public record Ports(
             Vertx vertx,
             Context control,
             int nodeId,
+            boolean standalone,
             ClusterView cluster,
             MetadataCommands metadata,
             PartitionDirectory directory,
@@ -107,6 +116,7 @@ public final class Tiering {
      */
     public Tiering(Ports ports, Supplier<RemoteStoreConfig> inForce) throws IOException {
         this.ports = ports;
+        this.inForce = inForce;
         this.config = inForce.get();
         this.credentials = new StoreCredentials(config, ports.environment());
         StoreWays ways = new StoreWays(config, credentials);
@@ -123,6 +133,8 @@ public final class Tiering {
         this.downloads = new ObjectStore(
                 ports.vertx(), ways.settings(READ_CONNECTIONS, READ_ATTEMPTS, reading), ports.clock(), HASTE_MS);
         this.slowDownloads = new ObjectStore(ports.vertx(), ways.settings(READ_CONNECTIONS, 1, reading), ports.clock());
+        this.requests = new RequestRate(
+                () -> uploads.requests().plus(downloads.requests()).plus(slowDownloads.requests()), ports.clock());
         Supplier<ObjectNames> names =
                 () -> new ObjectNames(config.prefix(), ports.cluster().image().clusterId());
         this.trial = new StoreTrial(
@@ -158,7 +170,8 @@ public final class Tiering {
                 twins::alone);
         this.checks = new CopyChecks(ports.directory(), loads, tools);
         this.upkeep = new TierUpkeep(ports.vertx(), control, ports.directory(), ports.cluster(), tools, checks);
-        this.backups = new Backups(ports.vertx(), control, ports.directory(), ports.cluster(), tools);
+        this.backups =
+                new Backups(ports.vertx(), control, ports.directory(), ports.cluster(), tools, ports.standalone());
     }
 
     private Pace pace(LongSupplier bytesPerSecond) {
@@ -186,6 +199,7 @@ public final class Tiering {
     public void start() {
         check();
         checkTimer = ports.vertx().setPeriodic(CHECK_MS, ignored -> {
+            requests.sample();
             files.run(() -> {
                 credentials.refresh();
                 return null;
@@ -229,7 +243,16 @@ public final class Tiering {
 
     /** How far the copies of topics are. */
     public StoreStanding standing() {
-        return new StoreStanding(ports.directory(), health, upkeep.holdups(), ports.clock());
+        return new StoreStanding(ports.directory(), health, upkeep.holdups(), requests, ports.clock());
+    }
+
+    /** A line for each range of a topic's tiered records that the bucket lacks; fails if the store cannot be used. */
+    public Future<List<String>> missingRecords(TopicRegistration topic) {
+        Promise<List<String>> result = Promise.promise();
+        control.runOnContext(ignored -> Steps.guarded(() -> TierCheck.missing(
+                        access, access.names(), ports.cluster().image(), topic))
+                .onComplete(result));
+        return result.future();
     }
 
     public StoreHealth health() {
@@ -256,6 +279,17 @@ public final class Tiering {
     /** Shows what went to the store and came from there. */
     void addTrafficTo(Exposition out) {
         traffic.addTo(out);
+        RequestCounts total = requests.total();
+        out.counter("millrace_remote_store_requests_total", "Requests to the object store, retries included")
+                .sample(total.writes(), "operation", "write")
+                .sample(total.lists(), "operation", "list")
+                .sample(total.reads(), "operation", "read")
+                .sample(total.deletes(), "operation", "delete");
+        RemoteStoreConfig prices = inForce.get();
+        out.gauge(
+                        "millrace_remote_store_request_cost_per_month",
+                        "Cost of a month of requests to the object store at the rate of the last hour")
+                .sample(requests.perMonth().cost(prices.pricePer1000Writes(), prices.pricePer1000Reads()));
     }
 
     /** Bytes on the disk that were read from the store. */

@@ -2,6 +2,7 @@ package io.millrace.tiering;
 
 import io.millrace.common.Clock;
 import io.millrace.store.s3.ObjectStore.Listed;
+import io.millrace.tiering.backup.Steps;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -70,7 +71,8 @@ final class TwinWatch {
     /** Looks now and every minute from now on; called on the context that owns this. */
     void start() {
         if (!stopped) {
-            look().onComplete(done -> vertx.setTimer(done.succeeded() ? RENEW_MS : AGAIN_MS, ignored -> start()));
+            Steps.guarded(this::look)
+                    .onComplete(done -> vertx.setTimer(done.succeeded() ? RENEW_MS : AGAIN_MS, ignored -> start()));
         }
     }
 

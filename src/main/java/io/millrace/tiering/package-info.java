@@ -8,7 +8,7 @@
  * </pre>
  *
  * <p>The rules are those of {@code store.TierLedger}. May use partition, partition.waiting, cluster, cluster.controller, cluster.journal, cluster.runtime,
- * store, store.s3, storage, storage.tier, record, metrics, security.keys,
+ * tiering.backup, store, store.s3, storage, storage.tier, record, metrics, security.keys,
  * config and common.
  */
 @NullMarked

@@ -62,7 +62,7 @@ class RestoreIT {
                 node.start();
                 long end = fill(node);
                 awaitCopies(store, node.bootstrap(), 1);
-                awaitEveryNode(store, 4);
+                awaitEveryNode(store, 1);
                 node.process().kill();
                 delete(node.logDir());
 
@@ -92,7 +92,7 @@ class RestoreIT {
                         new NewTopic("alone", Map.of(0, List.of(3))));
                 write(cluster);
                 awaitCopies(store, cluster.bootstrap(), 3);
-                awaitEveryNode(store, 4);
+                awaitEveryNode(store, 3);
                 for (int node = 1; node <= 3; node++) {
                     cluster.node(node).process().kill();
                     delete(cluster.node(node).logDir());
@@ -240,19 +240,19 @@ class RestoreIT {
     /**
      * Each node copies the logs that it leads, and one the metadata, twice a second: none has anything left when nothing new came for a while.
      *
-     * @param logs that are copied, at least
+     * @param nodes that write an index
      */
-    private static void awaitEveryNode(StoreServer store, int logs) {
+    private static void awaitEveryNode(StoreServer store, int nodes) {
         AtomicReference<List<String>> seen = new AtomicReference<>(List.of());
         AtomicLong sinceNanos = new AtomicLong(System.nanoTime());
         Await.until("all logs are copied", () -> {
             List<String> now = store.keys().stream()
-                    .filter(key -> key.endsWith(".list") || key.endsWith(".metadata"))
+                    .filter(key -> key.endsWith(".index") || key.endsWith(".metadata"))
                     .toList();
             if (!now.equals(seen.getAndSet(now))) {
                 sinceNanos.set(System.nanoTime());
             }
-            return now.stream().filter(key -> key.endsWith(".list")).count() >= logs
+            return now.stream().filter(key -> key.endsWith(".index")).count() >= nodes
                     && System.nanoTime() - sinceNanos.get() > QUIET.toNanos();
         });
     }

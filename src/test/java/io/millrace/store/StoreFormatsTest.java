@@ -3,13 +3,16 @@ package io.millrace.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.millrace.cluster.TierKey;
 import io.millrace.cluster.TierMark;
 import io.millrace.common.AbortedTransaction;
+import io.millrace.common.TopicId;
 import io.millrace.store.SegmentTail.Chunk;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
@@ -43,6 +46,25 @@ class StoreFormatsTest {
     /** The same, before objects had checksums of their own. */
     private static final String TAIL_1 = "4d52545301" + "00000001" + "000000000000000a" + "0000000000000000"
             + "000005dc" + "0000000000000061" + "00000000";
+
+    @Test
+    void bundlesAndIndexesKeepTheirBytes() throws Exception {
+        TierKey key = new TierKey(new TopicId(1, 2), 3);
+        String keyHex = "0000000000000001" + "0000000000000002" + "00000003";
+        BackupBundle bundle = new BackupBundle(7, List.of(new BackupBundle.Slice(key, 10, 20, new byte[] {9})));
+        BackupIndex index = new BackupIndex(
+                List.of(new BackupIndex.Bundle(7, 8, 62)),
+                Map.of(key, BackupIndex.Entry.empty(4).with(7, bundle.slices().get(0))));
+
+        assertThat(bundle.toBytes())
+                .isEqualTo(framed("4d52545501" + "0000000000000007" + "00000001" + keyHex + "000000000000000a"
+                        + "0000000000000014" + "00000001" + "09"));
+        assertThat(index.toBytes())
+                .isEqualTo(framed("4d52545801" + "00000001" + "0000000000000007" + "0000000000000008" + "0000003e"
+                        + "00000001" + keyHex + "00000004" + "0000000000000007" + "0000000000000007"
+                        + "0000000000000014" + "0000000000000001"));
+        assertThat(BackupIndex.of(index.toBytes())).isEqualTo(index);
+    }
 
     @Test
     void readsWhatWasWrittenWithoutChecksums() throws UnreadableObjectException {

@@ -105,6 +105,7 @@ class TieringClusterTest {
                         node.vertx,
                         node.vertx.getOrCreateContext(),
                         id,
+                        false,
                         node.cluster(),
                         nodes.metadata(id),
                         node.directory(),

@@ -83,6 +83,7 @@ class UnreadableRecordsTest {
                         node.vertx,
                         node.vertx.getOrCreateContext(),
                         1,
+                        false,
                         node.cluster(),
                         nodes.metadata(1),
                         node.directory(),

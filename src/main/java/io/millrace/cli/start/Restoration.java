@@ -7,12 +7,17 @@ public interface Restoration extends AutoCloseable {
     /** What will be there and what will not, in sentences. */
     List<String> plan();
 
+    /** A line for each range of records that the bucket should have and has not. */
+    List<String> missing();
+
     /**
-     * Fills the node's directories.
+     * Fills the node's directories and verifies them.
      *
+     * @param allowMissing whether logs that fail the verification are kept
+     * @return the result of the verification
      * @throws io.millrace.cli.terminal.CommandFailure with a sentence for a person; what was begun can be begun again
      */
-    void carryOut();
+    List<String> carryOut(boolean allowMissing);
 
     @Override
     void close();

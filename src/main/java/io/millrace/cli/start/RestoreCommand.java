@@ -1,11 +1,14 @@
 package io.millrace.cli.start;
 
+import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Confirmation;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -37,6 +40,11 @@ public final class RestoreCommand implements Callable<Integer> {
             description = "Do not ask.")
     private boolean yes;
 
+    @Option(
+            names = "--allow-missing",
+            description = "Restore the rest if the bucket lacks records that it should have.")
+    private boolean allowMissing;
+
     public RestoreCommand(Console console, Restoration.Maker maker) {
         this.console = console;
         this.maker = maker;
@@ -45,8 +53,19 @@ public final class RestoreCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         try (Restoration restoration = maker.plan(new StartRequest(configFile, settings, false), cluster)) {
-            Confirmation.require(console, restoration.plan(), yes);
-            restoration.carryOut();
+            List<String> plan = new ArrayList<>(restoration.plan());
+            if (!restoration.missing().isEmpty()) {
+                plan.add("Missing in the bucket:");
+                restoration.missing().forEach(line -> plan.add("  " + line));
+                if (!allowMissing) {
+                    plan.forEach(console::say);
+                    throw CommandFailure.failed(
+                            "Nothing was restored, because the bucket lacks records that it should have."
+                                    + " Put the objects back, or restore the rest with --allow-missing.");
+                }
+            }
+            Confirmation.require(console, plan, yes);
+            restoration.carryOut(allowMissing).forEach(console::say);
             console.say("The node can be started.");
             return ExitCode.OK;
         }

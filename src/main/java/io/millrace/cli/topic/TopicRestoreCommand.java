@@ -46,6 +46,9 @@ final class TopicRestoreCommand implements Callable<Integer> {
             description = "New name, for instance because there is a topic of the old one again.")
     private Optional<String> newName = Optional.empty();
 
+    @Option(names = "--allow-missing", description = "Restore the topic even if some of its objects are missing.")
+    private boolean allowMissing;
+
     TopicRestoreCommand(Console console) {
         this.console = console;
     }
@@ -59,13 +62,21 @@ final class TopicRestoreCommand implements Callable<Integer> {
             list(node.node().ask(DELETED).getJsonArray("topics"));
             return ExitCode.OK;
         }
-        List<String> query = Stream.concat(
+        List<String> query = Stream.of(
+                        allowMissing ? Stream.of("allow_missing=true") : Stream.<String>empty(),
                         id.stream().map(text -> "id=" + NodeHttp.escaped(text)),
                         newName.stream().map(text -> "as=" + NodeHttp.escaped(text)))
+                .flatMap(parameter -> parameter)
                 .toList();
         String path = DELETED + "/" + NodeHttp.escaped(topic.get()) + "/restore"
                 + (query.isEmpty() ? "" : "?" + String.join("&", query));
         JsonObject restored = node.node().post(path, new JsonObject());
+        JsonArray missing = restored.getJsonArray("missing", new JsonArray());
+        if (!missing.isEmpty()) {
+            console.say("Topic " + restored.getString("topic") + " is restored, but these records may be lost:");
+            missing.forEach(line -> console.say("  " + line));
+            return ExitCode.OK;
+        }
         console.say("Topic " + restored.getString("topic") + " is back with "
                 + Wording.count(restored.getInteger("partitions"), "partition")
                 + " and the " + Wording.count(restored.getLong("records"), "record")

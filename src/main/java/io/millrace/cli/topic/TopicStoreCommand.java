@@ -38,6 +38,7 @@ final class TopicStoreCommand implements Callable<Integer> {
         JsonObject stored = node.node().ask("/admin/topics/" + NodeHttp.escaped(topic) + "/store");
         if (!stored.getBoolean("enabled") && stored.getLong("store_objects") == 0) {
             console.say("Topic " + topic + " is on disks alone: remote.storage.enable=true has it copied to a store.");
+            showRequests(stored);
             return ExitCode.OK;
         }
         console.line(String.format(
@@ -48,6 +49,7 @@ final class TopicStoreCommand implements Callable<Integer> {
                 Wording.count(stored.getLong("store_objects"), "object"),
                 stored.getDouble("cost_per_month"),
                 bytes(stored, "disk_bytes")));
+        showRequests(stored);
         for (JsonObject away : entries(stored, "away")) {
             console.line("Node %d has not been able to use the store for %s. %s"
                     .formatted(
@@ -59,6 +61,24 @@ final class TopicStoreCommand implements Callable<Integer> {
                 .forEach(silent -> console.note("Node " + silent + " did not answer: its disks are not counted."));
         partitions(stored).print(console);
         return ExitCode.OK;
+    }
+
+    private void showRequests(JsonObject stored) {
+        JsonObject requests = stored.getJsonObject("cluster_requests");
+        if (requests == null) {
+            return;
+        }
+        console.line(String.format(
+                Locale.ROOT,
+                "At the rate of the last %s, the cluster sends %,d writes, %,d listings and %,d reads a month for all topics and backups, for"
+                        + " %.2f (remote.store.price.1000.*).",
+                Amounts.duration(requests.getLong("window_ms")),
+                requests.getLong("writes_per_month"),
+                requests.getLong("lists_per_month"),
+                requests.getLong("reads_per_month"),
+                requests.getDouble("cost_per_month")));
+        requests.getJsonArray("unanswered")
+                .forEach(node -> console.note("Node " + node + " did not respond: its requests are not counted."));
     }
 
     private static Table partitions(JsonObject stored) {

@@ -73,7 +73,7 @@ final class LaterChangeCodec {
         ChangeKind kind = ChangeKind.numbered(number)
                 .orElseThrow(() -> new NewerVersionException("a change of kind " + number + " was"));
         return switch (kind) {
-            case FIRST, STREAMS_GROUPS, TERM_CHECKS ->
+            case FIRST, STREAMS_GROUPS, TERM_CHECKS, BACKUP_BUNDLES ->
                 throw new IOException("kind " + number + " is none of the later ones");
             case KAFKA_TAKEN_OVER ->
                 new KafkaTakenOver(new KafkaLegacy(in.readUTF(), Fields.readList(in, Fields::readKafkaRecord)));

@@ -9,6 +9,7 @@ import io.millrace.cluster.ShelvedTopic;
 import io.millrace.cluster.TierMark;
 import io.millrace.cluster.TopicRegistration;
 import io.millrace.cluster.controller.RestoreTopic;
+import io.millrace.common.Quoted;
 import io.millrace.common.TopicId;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
@@ -18,21 +19,28 @@ import io.millrace.http.RequestRefused;
 import io.millrace.http.Right;
 import io.millrace.http.RouteTable;
 import io.millrace.service.metadata.TopicService;
+import io.millrace.tiering.Tiering;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 
 /** Deleted topics whose records are still in the object store, and the way back. Thread-safe because it has no mutable state. */
 public final class DeletedTopicResource {
+    private static final int MAX_NAMED = 3;
+
     private final ClusterView cluster;
     private final TopicService topics;
     private final TopicService tentative;
+    private final Optional<Tiering> tiering;
 
     /** @param tentative decides and changes nothing */
-    public DeletedTopicResource(ClusterView cluster, TopicService topics, TopicService tentative) {
+    public DeletedTopicResource(
+            ClusterView cluster, TopicService topics, TopicService tentative, Optional<Tiering> tiering) {
+        this.tiering = tiering;
         this.cluster = cluster;
         this.topics = topics;
         this.tentative = tentative;
@@ -40,7 +48,14 @@ public final class DeletedTopicResource {
 
     public void addTo(RouteTable.Builder routes) {
         routes.get("/admin/deleted-topics", onCluster(DESCRIBE), this::list)
-                .post("/admin/deleted-topics/{topic}/restore", onCluster(ALTER), this::restore, "id", "as", "dry_run");
+                .post(
+                        "/admin/deleted-topics/{topic}/restore",
+                        onCluster(ALTER),
+                        this::restore,
+                        "id",
+                        "as",
+                        "dry_run",
+                        "allow_missing");
     }
 
     private Future<ApiReply> list(ApiRequest request) {
@@ -74,10 +89,40 @@ public final class DeletedTopicResource {
                                 "'" + text + "' is not the id of a topic: GET /admin/deleted-topics has them.")));
         RestoreTopic command = new RestoreTopic(request.pathParameter("topic"), id, request.queryParameter("as"));
         boolean dryRun = request.querySwitch("dry_run");
-        return (dryRun ? tentative : topics).restore(command).map(outcome -> {
-            TopicRegistration restored = Problems.valueOf(outcome);
-            return ApiReply.json(stored(restored).put("topic", restored.name()).put("dry_run", dryRun));
-        });
+        boolean allowMissing = request.querySwitch("allow_missing");
+        return tentative
+                .restore(command)
+                .map(Problems::valueOf)
+                .compose(planned -> missing(planned).compose(missing -> {
+                    if (!missing.isEmpty() && !allowMissing && !dryRun) {
+                        throw incomplete(missing);
+                    }
+                    RestoreTopic checked = new RestoreTopic(
+                            request.pathParameter("topic"), Optional.of(planned.id()), request.queryParameter("as"));
+                    return (dryRun
+                                    ? Future.succeededFuture(planned)
+                                    : topics.restore(checked).map(Problems::valueOf))
+                            .map(restored -> ApiReply.json(stored(restored)
+                                    .put("topic", restored.name())
+                                    .put("dry_run", dryRun)
+                                    .put("missing", new JsonArray(missing))));
+                }));
+    }
+
+    /** Records that cannot be checked count as missing. */
+    private Future<List<String>> missing(TopicRegistration topic) {
+        return tiering.map(store -> store.missingRecords(topic))
+                .orElseGet(() -> Future.failedFuture("This node has no remote.store.bucket."))
+                .otherwise(failure -> List.of("The objects cannot be checked: " + Quoted.inside(failure.getMessage())));
+    }
+
+    private static RequestRefused incomplete(List<String> missing) {
+        return new RequestRefused(
+                ProblemCode.ILLEGAL_STATE,
+                "The topic was not restored, because not all of its records were found. "
+                        + String.join("; ", missing.subList(0, Math.min(MAX_NAMED, missing.size())))
+                        + (missing.size() > MAX_NAMED ? "; and " + (missing.size() - MAX_NAMED) + " more" : "")
+                        + ". To restore the rest, pass --allow-missing (allow_missing=true).");
     }
 
     /** What comes back of a topic: the offsets of each partition that are in the store. */

@@ -16,6 +16,7 @@ import io.millrace.http.bridge.TopicViews;
 import io.millrace.http.cluster.EveryNode;
 import io.millrace.http.cluster.EveryNode.Answers;
 import io.millrace.service.metadata.ConfigService;
+import io.millrace.store.s3.RequestCounts;
 import io.millrace.tiering.StoreStanding;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
@@ -34,6 +35,7 @@ import java.util.stream.Stream;
  */
 public final class StoredTopicResource {
     private static final String HERE = "store";
+    private static final String REQUESTS = "store-requests";
     private static final String NEXT_COPY = "next_copy_in_ms";
     private static final double GIGABYTE = 1 << 30;
 
@@ -57,6 +59,7 @@ public final class StoredTopicResource {
 
     public void addTo(RouteTable.Builder routes) {
         nodes.registerNow(HERE, this::here);
+        nodes.registerNow(REQUESTS, request -> requestsHere());
         routes.get("/admin/topics/{topic}/store", onTopic(DESCRIBE), this::stored);
     }
 
@@ -94,7 +97,41 @@ public final class StoredTopicResource {
                 .sorted()
                 .toList();
         boolean toldWhy = request.rights().have(Right.onCluster(DESCRIBE)); // It names the store and its bucket.
-        return nodes.ask(HERE, request, leaders).map(answers -> ApiReply.json(toJson(topic, answers, toldWhy)));
+        Future<JsonObject> stored = nodes.ask(HERE, request, leaders).map(answers -> toJson(topic, answers, toldWhy));
+        Optional<RemoteStoreConfig> prices = configs.effective().remoteStore();
+        if (!toldWhy || prices.isEmpty()) {
+            return stored.map(ApiReply::json);
+        }
+        List<Integer> all = cluster.image().brokers().keySet().stream().sorted().toList();
+        return nodes.ask(REQUESTS, request, all)
+                .compose(answers -> stored.map(
+                        shown -> ApiReply.json(shown.put("cluster_requests", requests(answers, prices.get())))));
+    }
+
+    private JsonArray requestsHere() {
+        JsonArray here = new JsonArray();
+        standing.map(StoreStanding::requests).ifPresent(rate -> {
+            RequestCounts month = rate.perMonth();
+            here.add(new JsonObject()
+                    .put("writes", month.writes())
+                    .put("lists", month.lists())
+                    .put("reads", month.reads())
+                    .put("window_ms", rate.windowMs()));
+        });
+        return here;
+    }
+
+    /** Of the whole cluster, because a backup bundle belongs to many topics. */
+    private static JsonObject requests(Answers answers, RemoteStoreConfig prices) {
+        List<JsonObject> found = answers.found();
+        RequestCounts month = new RequestCounts(sum(found, "writes"), sum(found, "lists"), sum(found, "reads"), 0);
+        return new JsonObject()
+                .put("writes_per_month", month.writes())
+                .put("lists_per_month", month.lists())
+                .put("reads_per_month", month.reads())
+                .put("cost_per_month", month.cost(prices.pricePer1000Writes(), prices.pricePer1000Reads()))
+                .put("window_ms", numbers(found, "window_ms").min(Long::compare).orElse(0L))
+                .put("unanswered", answers.unanswered());
     }
 
     private JsonObject toJson(TopicRegistration topic, Answers answers, boolean toldWhy) {

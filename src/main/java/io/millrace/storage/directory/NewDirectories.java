@@ -77,6 +77,11 @@ public final class NewDirectories {
     public Path add(TopicPartition partition, TopicId topicId) throws IOException {
         Path directory = Files.createDirectories(
                 paths.get(logs++ % paths.size()).resolve(partition.topic() + "-" + partition.partition()));
+        try (Stream<Path> files = Files.list(directory)) {
+            for (Path left : files.toList()) { // By an unfinished restore, which may have read other backups.
+                Files.delete(left);
+            }
+        }
         PartitionMetadataFile.write(directory, topicId);
         return directory;
     }

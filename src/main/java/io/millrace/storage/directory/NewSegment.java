@@ -1,42 +1,37 @@
 package io.millrace.storage.directory;
 
+import io.millrace.common.file.FileReplacement;
 import io.millrace.storage.file.LogFiles;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
-/** A segment of a log that no node has opened yet: batches from elsewhere, in their order. Confined to one thread. */
-public final class NewSegment implements AutoCloseable {
-    private final FileChannel channel;
+/** A segment of a log that no node has opened yet. It keeps no file open, because a restore fills thousands at once. Confined to one thread. */
+public final class NewSegment {
+    private final Path path;
 
-    /** Begins the file of a segment in a partition's directory, or begins it anew. */
+    /** Creates the file of a segment in a partition's directory, or empties it. */
     public NewSegment(Path directory, long baseOffset) throws IOException {
-        this.channel = FileChannel.open(
-                LogFiles.of(directory, baseOffset, LogFiles.RECORDS),
-                StandardOpenOption.CREATE,
-                StandardOpenOption.TRUNCATE_EXISTING,
-                StandardOpenOption.WRITE);
+        this.path = Files.write(LogFiles.of(directory, baseOffset, LogFiles.RECORDS), new byte[0]);
     }
 
-    /** Puts whole batches behind those that are there. */
+    /** Appends whole batches. */
     public void add(byte[] batches) throws IOException {
-        ByteBuffer bytes = ByteBuffer.wrap(batches);
-        while (bytes.hasRemaining()) {
-            channel.write(bytes);
-        }
+        Files.write(path, batches, StandardOpenOption.APPEND);
+    }
+
+    public Path path() {
+        return path;
     }
 
     public long sizeBytes() throws IOException {
-        return channel.position();
+        return Files.size(path);
     }
 
-    /** On the disk afterwards. */
-    @Override
-    public void close() throws IOException {
-        try (channel) {
-            channel.force(true);
-        }
+    /** Fsyncs the file and its directory entry. */
+    public void flush() throws IOException {
+        FileReplacement.force(path);
+        FileReplacement.force(FileReplacement.directoryOf(path));
     }
 }

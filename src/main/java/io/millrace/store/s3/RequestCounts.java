@@ -17,6 +17,11 @@ public record RequestCounts(long writes, long lists, long reads, long deletes) {
         };
     }
 
+    /** At the prices of 1,000 requests. A listing costs as much as a write, and a deletion nothing, as at AWS. */
+    public double cost(double writePrice, double readPrice) {
+        return ((writes + lists) * writePrice + reads * readPrice) / 1_000;
+    }
+
     public RequestCounts plus(RequestCounts other) {
         return new RequestCounts(
                 writes + other.writes, lists + other.lists, reads + other.reads, deletes + other.deletes);

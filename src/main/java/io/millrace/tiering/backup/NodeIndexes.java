@@ -1,0 +1,36 @@
+package io.millrace.tiering.backup;
+
+import io.millrace.store.BackupIndex;
+import io.millrace.store.ObjectNames.NodeObject;
+import io.millrace.store.UnreadableObjectException;
+import io.millrace.store.s3.StoreFailure;
+import io.vertx.core.Future;
+import java.util.Collection;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Finds and reads the backup indexes of a cluster's nodes. Stateless. */
+public final class NodeIndexes {
+    private static final int MAX_BYTES = 64 << 20;
+
+    private NodeIndexes() {}
+
+    /** The key of the newest index of each node among some keys. */
+    public static Map<Integer, String> newest(Collection<String> keys) {
+        Map<Integer, String> newest = new TreeMap<>();
+        keys.stream().sorted().forEach(key -> NodeObject.of(key).ifPresent(object -> newest.put(object.nodeId(), key)));
+        return newest;
+    }
+
+    /** Fails with a {@link StoreFailure} about the object if it is corrupt. */
+    public static Future<BackupIndex> read(StoreRequests store, String key) {
+        return store.ask(open -> open.read(key, MAX_BYTES)).compose(bytes -> {
+            try {
+                return Future.succeededFuture(BackupIndex.of(bytes.getBytes()));
+            } catch (UnreadableObjectException corrupt) {
+                return Future.failedFuture(
+                        StoreFailure.spoilt("Object " + key + " cannot be used: " + corrupt.getMessage() + "."));
+            }
+        });
+    }
+}

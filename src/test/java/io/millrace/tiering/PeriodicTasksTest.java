@@ -1,0 +1,74 @@
+package io.millrace.tiering;
+
+import io.millrace.cluster.ClusterView;
+import io.millrace.cluster.runtime.MetadataCommands;
+import io.millrace.common.SystemClock;
+import io.millrace.config.BrokerConfig;
+import io.millrace.partition.PartitionDirectory;
+import io.millrace.testkit.Await;
+import io.millrace.testkit.MemoryStore;
+import io.millrace.testkit.StoreServer;
+import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.lang.reflect.Proxy;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.ConcurrentHashMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class PeriodicTasksTest {
+    private final Map<Class<?>, Integer> failures = new ConcurrentHashMap<>();
+
+    @Test
+    void everyTaskRunsAgainAfterAnException(@TempDir Path cache) throws IOException {
+        Vertx vertx = Vertx.vertx();
+        try (MemoryStore store = new MemoryStore()) {
+            BrokerConfig config = BrokerConfig.defaults()
+                    .with("remote.log.manager.task.interval.ms", "500")
+                    .with("remote.backup.interval.ms", "500");
+            for (Map.Entry<String, String> setting :
+                    StoreServer.settings("http://127.0.0.1:" + store.port()).entrySet()) {
+                config = config.with(setting.getKey(), setting.getValue());
+            }
+            Tiering tiering = new Tiering(
+                    new Tiering.Ports(
+                            vertx,
+                            vertx.getOrCreateContext(),
+                            1,
+                            true,
+                            throwing(ClusterView.class),
+                            throwing(MetadataCommands.class),
+                            new PartitionDirectory(),
+                            SystemClock.INSTANCE,
+                            new Random(1),
+                            cache,
+                            Map.of()),
+                    config.remoteStore()::orElseThrow);
+
+            tiering.start();
+
+            for (Class<?> task : List.of(TierUpkeep.class, Backups.class, TwinWatch.class)) {
+                Await.until(task + " runs again", () -> failures.getOrDefault(task, 0) >= 2);
+            }
+            tiering.stop().await();
+        } finally {
+            vertx.close().await();
+        }
+    }
+
+    /** Throws on every call, and counts the failure for each class on the stack. */
+    private <T> T throwing(Class<T> type) {
+        return type.cast(Proxy.newProxyInstance(
+                type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
+                    StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
+                            .walk(frames -> frames.map(StackWalker.StackFrame::getDeclaringClass)
+                                    .distinct()
+                                    .toList())
+                            .forEach(caller -> failures.merge(caller, 1, Integer::sum));
+                    throw new IllegalStateException("injected");
+                }));
+    }
+}
