@@ -45,6 +45,9 @@ public final class LogConfigurator extends ContextAwareBase implements Configura
             // The client library repeats each failed connection attempt; commands say it once, in a sentence.
             context.getLogger("org.apache.kafka").setLevel(Level.ERROR);
             context.getLogger("org.apache.kafka.clients").setLevel(Level.OFF);
+            // It logs a stack trace for a missing key store, and then throws the same error.
+            context.getLogger("org.apache.kafka.common.security.ssl.DefaultSslEngineFactory")
+                    .setLevel(Level.OFF);
             context.getLogger("io.netty").setLevel(Level.WARN);
             context.getLogger("com.hazelcast").setLevel(Level.ERROR); // What matters of it is said in our own words.
             context.getLogger("io.millrace.cluster.hazelcast.SeedJoiner")

@@ -30,7 +30,7 @@ import org.apache.kafka.common.security.ssl.DefaultSslEngineFactory;
 
 /** Finds the TLS or SASL setting that a Kafka client fails on; the client's own errors name no key. Opens no connection. Stateless. */
 final class SecuritySettings {
-    private static final String JAAS_FORM = "Write it on one line, with the quotes and the semicolon: "
+    private static final String JAAS_FORM = "Write it on one line, with the quotes and the semicolon, for example: "
             + ScramLoginModule.class.getName() + " required username=\"NAME\" password=\"PASSWORD\";";
     private static final String TRUSTSTORE = "ssl.truststore.";
     private static final String KEYSTORE = "ssl.keystore.";
