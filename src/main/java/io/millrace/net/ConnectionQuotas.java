@@ -25,6 +25,9 @@ final class ConnectionQuotas {
     /** More than this is not asked of a client for the time that its requests took. */
     private static final long MOST_FOR_TIME_MS = 1_000;
 
+    /** A longer client ID is looked up for each request, so that idle connections do not keep it. */
+    private static final int MAX_KEPT_ID_CHARS = 256;
+
     private final QuotaMeters meters;
     private final Clock clock;
 
@@ -132,6 +135,9 @@ final class ConnectionQuotas {
     // time.
     private Optional<Limit> limit(Exchange exchange, QuotaKind kind) {
         ClientQuotas now = meters.quotas();
+        if (exchange.clientId().length() > MAX_KEPT_ID_CHARS) {
+            return now.of(kind, user(exchange.principal()), exchange.clientId());
+        }
         if (now != known
                 || !exchange.clientId().equals(clientId)
                 || !exchange.principal().equals(principal)) {
@@ -139,11 +145,15 @@ final class ConnectionQuotas {
             clientId = exchange.clientId();
             principal = exchange.principal();
             limits.clear();
-            String user = principal.substring(principal.indexOf(':') + 1);
+            String user = user(principal);
             for (QuotaKind each : QuotaKind.values()) {
                 now.of(each, user, clientId).ifPresent(limit -> limits.put(each, limit));
             }
         }
         return Optional.ofNullable(limits.get(kind));
+    }
+
+    private static String user(String principal) {
+        return principal.substring(principal.indexOf(':') + 1);
     }
 }

@@ -11,18 +11,33 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 
 /**
  * What clients have used of their quotas on this node. Thread-safe: every meter is, and they are in a concurrent map. Whoever was quiet
  * for a window has no meter, so that the map is as large as the number of clients that are busy.
+ *
+ * <p>The meters take at most a 32nd of the heap. Beyond that, meters are forgotten: first those of clients that are within their
+ * quota, then those with long names, then all. A forgotten client starts with a full window, as it would under a new client ID.
  */
 public final class QuotaMeters {
     /** How many meters there may be before those of quiet clients are looked for. */
     private static final int MANY = 1_000;
 
     private static final double MS_A_SECOND = 1_000;
+
+    private static final int HEAP_DIVISOR = 32;
+
+    /** A meter with its key and map entry, and its entries in {@link QuotaSharing}. */
+    private static final int METER_BYTES = 384;
+
+    private final long maxBytes;
+
+    /** Grows with each new meter and is recounted by each sweep. */
+    private final AtomicLong usedBytes = new AtomicLong();
 
     private final Supplier<ClientQuotas> quotas;
     private final long windowNanos;
@@ -38,6 +53,11 @@ public final class QuotaMeters {
      * @param windowMs how much a client that was quiet may use at once: what its quota allows for in this time
      */
     public QuotaMeters(Supplier<ClientQuotas> quotas, long windowMs, Clock clock) {
+        this(quotas, windowMs, Runtime.getRuntime().maxMemory() / HEAP_DIVISOR, clock);
+    }
+
+    QuotaMeters(Supplier<ClientQuotas> quotas, long windowMs, long maxBytes, Clock clock) {
+        this.maxBytes = maxBytes;
         this.quotas = quotas;
         this.windowNanos = TimeUnit.MILLISECONDS.toNanos(windowMs);
         this.clock = clock;
@@ -77,7 +97,6 @@ public final class QuotaMeters {
     public long use(Limit limit, double amount) {
         long now = clock.nowNanos();
         long waits = meter(limit.share(), now).use(amount, limit.rate(), now);
-        sweepIfMany(now);
         return toMs(waits);
     }
 
@@ -104,7 +123,19 @@ public final class QuotaMeters {
     }
 
     private QuotaMeter meter(Share share, long now) {
+        QuotaMeter known = meters.get(share);
+        if (known != null) {
+            return known;
+        }
+        if (meters.size() > sweepAbove || usedBytes.get() > maxBytes) {
+            sweep(now);
+        }
+        usedBytes.addAndGet(heapBytes(share));
         return meters.computeIfAbsent(share, fresh -> new QuotaMeter(windowNanos, partOf(share), now));
+    }
+
+    private static long heapBytes(Share share) {
+        return METER_BYTES + 2L * (share.user().length() + share.client().length());
     }
 
     private double partOf(Share share) {
@@ -138,11 +169,26 @@ public final class QuotaMeters {
     }
 
     /** Two at a time do no harm: a meter that is as good as new can be made again. */
-    private void sweepIfMany(long now) {
-        if (meters.size() > sweepAbove) {
-            meters.values().removeIf(meter -> meter.isAsNew(now));
-            sweepAbove = Math.max(MANY, 2 * meters.size());
+    private void sweep(long now) {
+        boolean full = usedBytes.get() > maxBytes;
+        forget((share, meter) -> meter.isAsNew(now));
+        if (full) {
+            forgetIfHalfFull((share, meter) -> meter.exceededNanos(now) == 0);
+            forgetIfHalfFull((share, meter) -> heapBytes(share) > 2 * METER_BYTES);
+            forgetIfHalfFull((share, meter) -> true);
         }
+        sweepAbove = Math.max(MANY, 2 * meters.size());
+    }
+
+    private void forgetIfHalfFull(BiPredicate<Share, QuotaMeter> dispensable) {
+        if (usedBytes.get() > maxBytes / 2) {
+            forget(dispensable);
+        }
+    }
+
+    private void forget(BiPredicate<Share, QuotaMeter> dispensable) {
+        meters.entrySet().removeIf(entry -> dispensable.test(entry.getKey(), entry.getValue()));
+        usedBytes.set(meters.keySet().stream().mapToLong(QuotaMeters::heapBytes).sum());
     }
 
     int meterCount() {

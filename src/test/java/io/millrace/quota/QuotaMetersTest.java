@@ -66,6 +66,25 @@ class QuotaMetersTest {
     }
 
     @Test
+    void longClientIdsStayWithinTheLimitAndDoNotFreeAThrottledClient() {
+        ClientQuotas each = ClientQuotas.NONE.with(
+                QuotaEntity.of(QuotaSubject.CLIENT_ID, Optional.empty()), Map.of(QuotaKind.PRODUCED_BYTES, 1_000.0));
+        QuotaMeters limited = new QuotaMeters(() -> each, WINDOW_MS, 1 << 20, clock);
+        Limit greedy = each.of(QuotaKind.PRODUCED_BYTES, "ann", "greedy").orElseThrow();
+        limited.use(greedy, 20_000);
+
+        for (int client = 0; client < 1_000; client++) {
+            limited.use(
+                    each.of(QuotaKind.PRODUCED_BYTES, "ann", client + "x".repeat(32_000))
+                            .orElseThrow(),
+                    20_000);
+        }
+
+        assertThat(limited.meterCount()).isLessThan(20);
+        assertThat(limited.waitMs(greedy)).isEqualTo(10_000);
+    }
+
+    @Test
     void manyClientsThatComeAndGoCostNothing() {
         ClientQuotas each = ClientQuotas.NONE.with(
                 QuotaEntity.of(QuotaSubject.CLIENT_ID, Optional.empty()), Map.of(QuotaKind.PRODUCED_BYTES, 1_000.0));

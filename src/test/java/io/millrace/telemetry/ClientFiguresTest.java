@@ -33,6 +33,16 @@ class ClientFiguresTest {
     }
 
     @Test
+    void theMetricsOfAllClientsAreLimitedInBytes() {
+        ClientFigures limited = new ClientFigures(100_000, clock);
+        List<Figure> large = List.of(new Figure("a", Map.of("topic", "x".repeat(60_000)), 1));
+        assertThat(limited.take(new UUID(0, 1), "first", "host", large, 100)).isTrue();
+
+        assertThat(limited.take(new UUID(0, 2), "second", "host", large, 100)).isFalse();
+        assertThat(limited.take(new UUID(0, 1), "first", "host", large, 100)).isTrue();
+    }
+
+    @Test
     void noNameSpoilsTheOthers() {
         send(
                 "org.apache.kafka.producer.record.queue.time.avg",

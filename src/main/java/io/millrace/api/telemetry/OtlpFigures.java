@@ -19,7 +19,7 @@ import org.apache.kafka.shaded.io.opentelemetry.proto.metrics.v1.NumberDataPoint
 /** Reads the figures that a client sends as OpenTelemetry's messages, compressed or not. Stateless. */
 final class OtlpFigures {
     /** What a message may become when it is unpacked. */
-    private static final int MOST_BYTES = 8 << 20;
+    private static final int MOST_BYTES = 2 << 20;
 
     private OtlpFigures() {}
 

@@ -10,6 +10,7 @@ import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.PushTelemetryRequestData;
 import org.apache.kafka.common.message.PushTelemetryResponseData;
@@ -26,6 +27,7 @@ final class PushTelemetryHandler implements ApiHandler<PushTelemetryRequestData,
 
     private final ClusterView cluster;
     private final ClientFigures figures;
+    private final AtomicBoolean warned = new AtomicBoolean();
 
     PushTelemetryHandler(ClusterView cluster, ClientFigures figures) {
         this.cluster = cluster;
@@ -61,9 +63,20 @@ final class PushTelemetryHandler implements ApiHandler<PushTelemetryRequestData,
                                 host,
                                 OtlpFigures.read(sent, request.compressionType()),
                                 wanted.intervalMs()),
-                        false)
-                .map(taken -> new PushTelemetryResponseData())
+                        true) // One at a time for each event loop: decoding takes many times the size of the request.
+                .map(taken -> taken ? new PushTelemetryResponseData() : dropped(context))
                 .recover(failure -> refuse(context, failure));
+    }
+
+    /** No error is returned, because clients stop sending metrics for good after one. */
+    private PushTelemetryResponseData dropped(RequestContext context) {
+        if (!warned.getAndSet(true)) {
+            log.warn(
+                    "{}: dropping client metrics: the broker keeps those of 1,000 clients, in a 32nd of its heap. Narrow the"
+                            + " client metrics subscriptions, or give the broker more heap. This is logged once.",
+                    context.clientAddress());
+        }
+        return new PushTelemetryResponseData();
     }
 
     private static ByteBuffer copy(ByteBuffer sent) {

@@ -30,10 +30,25 @@ public final class ClientFigures implements FigureSource {
     /** Ends of names that mean something to Prometheus. */
     private static final List<String> RESERVED = List.of("_created", "_bucket", "_info", "_");
 
+    private static final int HEAP_DIVISOR = 32;
+    private static final int MAX_CLIENT_ID_CHARS = 200;
+
+    /** One metric without its name and labels, and its share of a scrape. */
+    private static final int FIGURE_BYTES = 256;
+
+    private static final int LABEL_BYTES = 128;
+
+    private final long maxBytes;
     private final Clock clock;
     private final ConcurrentMap<UUID, Sent> clients = new ConcurrentHashMap<>();
 
     public ClientFigures(Clock clock) {
+        this(Runtime.getRuntime().maxMemory() / HEAP_DIVISOR, clock);
+    }
+
+    /** @param maxBytes the limit on the estimated heap of all clients' metrics */
+    public ClientFigures(long maxBytes, Clock clock) {
+        this.maxBytes = maxBytes;
         this.clock = clock;
     }
 
@@ -45,12 +60,12 @@ public final class ClientFigures implements FigureSource {
      */
     public record Figure(String name, Map<String, String> labels, double value) {}
 
-    private record Sent(String clientId, String host, List<Figure> figures, long untilMs) {}
+    private record Sent(String clientId, String host, List<Figure> figures, long heapBytes, long untilMs) {}
 
     /**
      * Takes what a client sent.
      *
-     * @return whether there is room: a client that is new may find too many others
+     * @return whether there is room: the metrics of other clients may fill the limits
      */
     public boolean take(UUID instance, String clientId, String host, List<Figure> figures, int intervalMs) {
         long nowMs = clock.monotonicMs();
@@ -59,8 +74,30 @@ public final class ClientFigures implements FigureSource {
             return false;
         }
         List<Figure> kept = figures.size() <= MOST_FIGURES ? figures : figures.subList(0, MOST_FIGURES);
-        clients.put(instance, new Sent(clientId, host, List.copyOf(kept), nowMs + (long) PATIENCE * intervalMs));
+        String shownId = clientId.substring(0, Math.min(clientId.length(), MAX_CLIENT_ID_CHARS));
+        long heapBytes = kept.stream()
+                .mapToLong(figure -> heapBytes(figure) + shownId.length())
+                .sum();
+        long othersBytes = clients.entrySet().stream()
+                .filter(client -> !client.getKey().equals(instance))
+                .mapToLong(client -> client.getValue().heapBytes())
+                .sum();
+        if (othersBytes + heapBytes > maxBytes) {
+            return false;
+        }
+        clients.put(
+                instance, new Sent(shownId, host, List.copyOf(kept), heapBytes, nowMs + (long) PATIENCE * intervalMs));
         return true;
+    }
+
+    private static long heapBytes(Figure figure) {
+        return FIGURE_BYTES
+                + figure.name().length()
+                + figure.labels().entrySet().stream()
+                        .mapToLong(label -> (long) LABEL_BYTES
+                                + label.getKey().length()
+                                + label.getValue().length())
+                        .sum();
     }
 
     /** Forgets a client that said goodbye. */
