@@ -9,6 +9,8 @@ package io.millrace.config;
  * @param listenBacklog connections the system keeps until they are accepted
  * @param maxQueuedBytes requests of one connection that are not answered yet
  * @param maxQueuedBytesOfNode the same of all connections; -1: derived from the direct memory
+ * @param maxSpoolBytes incomplete requests that are kept on disk
+ * @param maxResponseBytesOfNode responses that clients have not read yet; -1: derived from the direct memory
  * @param maxCount connections at the same time
  * @param maxCountPerIp the same from one address
  * @param maxIdleMs below 0: never closed for being idle
@@ -21,6 +23,8 @@ public record ConnectionConfig(
         int listenBacklog,
         int maxQueuedBytes,
         long maxQueuedBytesOfNode,
+        long maxSpoolBytes,
+        long maxResponseBytesOfNode,
         int maxCount,
         int maxCountPerIp,
         long maxIdleMs,
@@ -33,6 +37,8 @@ public record ConnectionConfig(
                 values.integer("socket.listen.backlog.size"),
                 values.integer("queued.max.request.bytes.per.connection"),
                 values.number("queued.max.request.bytes"),
+                values.number("queued.max.request.spool.bytes"),
+                values.number("queued.max.response.bytes"),
                 values.integer("max.connections"),
                 values.integer("max.connections.per.ip"),
                 values.number("connections.max.idle.ms"),

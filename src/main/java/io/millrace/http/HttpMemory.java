@@ -1,5 +1,8 @@
 package io.millrace.http;
 
+import io.millrace.common.memory.HeapAccount;
+import io.millrace.common.memory.HeapBudget;
+import io.millrace.common.memory.HeapUse;
 import io.vertx.core.Future;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
@@ -9,16 +12,78 @@ import java.util.function.Supplier;
  * is atomic.
  */
 public final class HttpMemory {
+    /** Requests and responses up to this size are not rejected because large ones hold the memory. */
+    public static final int SMALL_BYTES = 16 << 10;
+
+    /** Responses that clients have not read yet may take this fraction of the limit, so that slow readers do not block writers. */
+    private static final int RESPONSES_DIVISOR = 3;
+
+    /** Streams stop at this fraction, which leaves the rest to responses. */
+    private static final int STREAMS_DIVISOR = 5;
+
+    private static final int HEADROOM_DIVISOR = 8;
+
     private final long maxBytes;
+    private final HeapAccount state;
     private final AtomicLong usedBytes = new AtomicLong();
+    private final AtomicLong outputBytes = new AtomicLong();
 
     public HttpMemory(long maxBytes) {
+        this(maxBytes, HeapBudget.ofThisJvm());
+    }
+
+    public HttpMemory(long maxBytes, HeapBudget heap) {
         this.maxBytes = maxBytes;
+        this.state = heap.account(HeapUse.HTTP);
+    }
+
+    /** The heap of consumers and streams, which they hold for as long as they exist. */
+    public HeapAccount state() {
+        return state;
+    }
+
+    /** Takes bytes for a request of at most {@link #SMALL_BYTES}, which may exceed the limit by an eighth. */
+    public boolean takeSmall(long bytes) {
+        return take(bytes, maxBytes + maxBytes / HEADROOM_DIVISOR);
+    }
+
+    /** Takes bytes for a response until {@link #giveBackOutput}. One of any size is allowed while little else is unread. */
+    public boolean takeForResponse(long bytes) {
+        return takeOutput(bytes, maxBytes / RESPONSES_DIVISOR);
+    }
+
+    /** The same for the records of a stream. */
+    public boolean takeForStream(long bytes) {
+        return takeOutput(bytes, maxBytes / STREAMS_DIVISOR);
+    }
+
+    /** Whether streams must keep to small reads. */
+    public boolean isLowForStreams() {
+        return outputBytes.get() > maxBytes / STREAMS_DIVISOR / 4 * 3;
+    }
+
+    private boolean takeOutput(long bytes, long limitBytes) {
+        long earlierBytes = outputBytes.getAndAdd(bytes);
+        if (earlierBytes > limitBytes / 4 && earlierBytes + bytes > limitBytes) {
+            outputBytes.addAndGet(-bytes);
+            return false;
+        }
+        hold(bytes);
+        return true;
+    }
+
+    public void giveBackOutput(long bytes) {
+        outputBytes.addAndGet(-bytes);
+        giveBack(bytes);
     }
 
     /** Takes bytes if there is room for them; whoever took them gives them back. */
     public boolean take(long bytes) {
-        if (usedBytes.addAndGet(bytes) <= maxBytes) {
+        return take(bytes, maxBytes);
+    }
+
+    private boolean take(long bytes, long limitBytes) {
+        if (usedBytes.addAndGet(bytes) <= limitBytes) {
             return true;
         }
         usedBytes.addAndGet(-bytes);

@@ -5,15 +5,13 @@ import io.millrace.config.BrokerConfig;
 import io.millrace.config.ConnectionConfig;
 
 /**
- * What one connection, and all of them together, may hold. Immutable.
+ * What one connection may hold. Immutable.
  *
  * @param maxFrameBytes largest request ({@code socket.request.max.bytes})
  * @param maxInFlightBytes requests of one connection that are not answered yet; above it the socket is not read. One
  *     request is always admitted
  * @param maxUnsentBytes answers of one connection that the client has not taken yet; above it neither is the socket
  *     read nor are more answers made
- * @param maxNodeBytes requests of all connections that are arriving or not answered yet; above it no connection is read
- *     until half of it is free, and above twice of it the connection that needs more is closed
  * @param idleTimeoutMs after which a silent connection is closed ({@code connections.max.idle.ms}); 0 for never
  * @param loginTimeoutMs in which a client has to be through TLS and its login, where there are any
  * @param acceptBacklog connections the system keeps until they are accepted
@@ -25,7 +23,6 @@ public record ConnectionLimits(
         int maxFrameBytes,
         long maxInFlightBytes,
         long maxUnsentBytes,
-        long maxNodeBytes,
         long idleTimeoutMs,
         int loginTimeoutMs,
         int acceptBacklog,
@@ -37,23 +34,16 @@ public record ConnectionLimits(
         Invariants.check(maxFrameBytes > 0, "maxFrameBytes=%d", maxFrameBytes);
         Invariants.check(maxInFlightBytes > 0, "maxInFlightBytes=%d", maxInFlightBytes);
         Invariants.check(maxUnsentBytes > 0, "maxUnsentBytes=%d", maxUnsentBytes);
-        Invariants.check(maxNodeBytes > 0, "maxNodeBytes=%d", maxNodeBytes);
         Invariants.check(idleTimeoutMs >= 0, "idleTimeoutMs=%d", idleTimeoutMs);
     }
 
-    /**
-     * The limits of a configured node.
-     *
-     * @param directMemoryBytes all the direct memory there is; requests get a quarter of it unless configured
-     */
-    public static ConnectionLimits of(BrokerConfig config, long directMemoryBytes) {
+    /** The limits of a configured node. */
+    public static ConnectionLimits of(BrokerConfig config) {
         ConnectionConfig connections = config.connections();
-        long configured = connections.maxQueuedBytesOfNode();
         return new ConnectionLimits(
                 connections.maxRequestBytes(),
                 connections.maxQueuedBytes(),
                 MAX_UNSENT_BYTES,
-                configured > 0 ? configured : directMemoryBytes / 4,
                 Math.max(0, connections.maxIdleMs()),
                 connections.loginTimeoutMs(),
                 connections.listenBacklog(),

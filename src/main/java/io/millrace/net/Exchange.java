@@ -4,6 +4,7 @@ import io.millrace.api.ClientSoftware;
 import io.millrace.api.RequestContext;
 import io.millrace.api.SaslDialog;
 import io.millrace.common.Invariants;
+import io.millrace.net.memory.MemoryPool;
 import io.millrace.protocol.DecodedRequest;
 import io.millrace.protocol.ResponseEncoder;
 import io.millrace.security.access.Access;
@@ -11,6 +12,8 @@ import io.millrace.security.access.AccessControl;
 import io.millrace.security.access.Caller;
 import io.netty.buffer.ByteBuf;
 import java.util.Optional;
+import org.apache.kafka.common.message.ProduceRequestData;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +33,15 @@ final class Exchange implements RequestContext {
 
     /** Null once released. */
     private @Nullable ByteBuf frame;
+
+    /** Where the request's memory is reserved; null if it needed no reservation, and once that is released. */
+    private @Nullable MemoryPool pool;
+
+    private long reservedBytes;
+    /** Where the heap of a produce request for many partitions is counted. */
+    private @Nullable MemoryPool appendsPool;
+
+    private long appendsBytes;
 
     private long workedNanos;
     /** Null while there are no quotas. */
@@ -67,6 +79,39 @@ final class Exchange implements RequestContext {
 
     int admittedBytes() {
         return admittedBytes;
+    }
+
+    /** Takes over the reservation under which the request was read. */
+    void reserved(MemoryPool pool, long bytes) {
+        this.pool = pool;
+        this.reservedBytes = bytes;
+    }
+
+    /** Counts the heap of a produce request's partitions. */
+    void countAppends(MemoryPool appends) {
+        appendsBytes = request.body().data() instanceof ProduceRequestData produce ? RequestCost.ofAppends(produce) : 0;
+        if (appendsBytes > 0) {
+            appendsPool = appends;
+            appends.add(appendsBytes);
+        }
+    }
+
+    /** Releases the request's memory, because its response is encoded or will never be. */
+    void releaseMemory() {
+        if (pool != null) {
+            pool.release(reservedBytes);
+            pool = null;
+        }
+        if (appendsPool != null) {
+            appendsPool.release(appendsBytes);
+            appendsPool = null;
+        }
+    }
+
+    /** Drops the response, so that the request can be handled again. Only for requests that change nothing. */
+    void reset() {
+        finished = false;
+        answer = null;
     }
 
     /** Time that the request took of this thread; known only while there are quotas. */
@@ -127,6 +172,11 @@ final class Exchange implements RequestContext {
         Invariants.check(!finished, "a request was answered twice");
         finished = true;
         releaseFrame();
+        if (pool != null && request.key() == ApiKeys.PRODUCE && reservedBytes > RequestCost.MIN_BYTES) {
+            // The records are gone. Other producers must not wait until this client reads its responses.
+            pool.release(reservedBytes - RequestCost.MIN_BYTES);
+            reservedBytes = RequestCost.MIN_BYTES;
+        }
     }
 
     private void releaseFrame() {

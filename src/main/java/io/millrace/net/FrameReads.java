@@ -4,6 +4,7 @@ import io.millrace.protocol.FrameAssembler;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.DefaultMaxMessagesRecvByteBufAllocator;
+import java.util.function.Supplier;
 
 /**
  * Lets the socket of one connection read straight into its frame assembler's buffer. Confined to the connection's event
@@ -13,11 +14,15 @@ public final class FrameReads extends DefaultMaxMessagesRecvByteBufAllocator {
     /** Reads of one connection before the event loop looks at the others. */
     private static final int READS_PER_TURN = 8;
 
-    private final FrameAssembler assembler;
+    private final Supplier<ByteBuf> windows;
 
     public FrameReads(FrameAssembler assembler) {
+        this(assembler::window);
+    }
+
+    FrameReads(Supplier<ByteBuf> windows) {
         super(READS_PER_TURN);
-        this.assembler = assembler;
+        this.windows = windows;
     }
 
     @Override
@@ -31,7 +36,7 @@ public final class FrameReads extends DefaultMaxMessagesRecvByteBufAllocator {
 
             @Override
             public ByteBuf allocate(ByteBufAllocator unused) {
-                return assembler.window();
+                return windows.get();
             }
         };
     }

@@ -1,11 +1,15 @@
 package io.millrace.net;
 
+import io.millrace.common.SystemClock;
+import io.millrace.common.memory.HeapBudget;
+import io.millrace.net.memory.ConnectionCapacity;
 import io.millrace.security.tls.SocketUse;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFactory;
 import io.netty.channel.epoll.Epoll;
+import io.netty.util.internal.PlatformDependent;
 import io.vertx.core.impl.transports.EpollTransport;
 import io.vertx.core.impl.transports.NioTransport;
 import io.vertx.core.net.TcpConfig;
@@ -17,14 +21,24 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The sockets of a node, with an {@link HttpsDoor} before HTTPS: Linux's epoll where Netty's library for it can be loaded, the JDK's
- * selector everywhere else. Immutable.
+ * selector everywhere else. Thread-safe.
  */
 public class GuardedTransport implements Transport {
     private static final Logger log = LoggerFactory.getLogger(GuardedTransport.class);
 
     private final boolean epoll = Epoll.isAvailable();
+    private final HttpOutputGuard.Shared httpOutput =
+            new HttpOutputGuard.Shared(PlatformDependent.maxDirectMemory() / 4);
+    private final ConnectionCapacity capacity;
 
+    /** For a process that is no broker. */
     public GuardedTransport() {
+        this(ConnectionCapacity.of(HeapBudget.ofThisJvm(), SystemClock.INSTANCE));
+    }
+
+    /** @param capacity limits the connections of the HTTP ports */
+    public GuardedTransport(ConnectionCapacity capacity) {
+        this.capacity = capacity;
         if (epoll) {
             log.debug("Sockets use epoll");
         } else {
@@ -64,7 +78,7 @@ public class GuardedTransport implements Transport {
 
     /** Prepares a port and the sockets that it will accept. */
     protected void prepare(TcpConfig options, ServerBootstrap server) {
-        HttpsDoor.guard(options, server);
+        HttpsDoor.guard(options, server, capacity, httpOutput);
     }
 
     private ChannelFactory<Channel> prepared(ChannelFactory<? extends Channel> channels) {

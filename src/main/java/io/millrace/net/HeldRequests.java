@@ -3,8 +3,8 @@ package io.millrace.net;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.EnumSet;
-import java.util.Queue;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.jspecify.annotations.Nullable;
 
@@ -24,9 +24,10 @@ final class HeldRequests {
     private static final Set<ApiKeys> FOR_LEADERS =
             EnumSet.of(ApiKeys.METADATA, ApiKeys.DESCRIBE_TOPIC_PARTITIONS, ApiKeys.FIND_COORDINATOR);
 
-    private final Queue<Held> held = new ArrayDeque<>();
+    private final Predicate<Exchange> admitted;
+    private final Deque<Held> held = new ArrayDeque<>(1);
     /** Those from the first on that is not finished. */
-    private final Deque<Exchange> produces = new ArrayDeque<>();
+    private final Deque<Exchange> produces = new ArrayDeque<>(1);
     /** The last fetch, or message of a login, that began. */
     private @Nullable Exchange fetch;
 
@@ -37,6 +38,11 @@ final class HeldRequests {
      */
     private record Held(Exchange exchange, @Nullable Exchange produce) {}
 
+    /** @param admitted whether there is memory for the response of a request whose turn has come; a request that gets true begins */
+    HeldRequests(Predicate<Exchange> admitted) {
+        this.admitted = admitted;
+    }
+
     /** Whether the exchange, which came last, begins now; if not, {@link #next} gives it when its turn has come. */
     boolean begins(Exchange exchange) {
         ApiKeys key = exchange.request().key();
@@ -46,7 +52,7 @@ final class HeldRequests {
             return true;
         }
         Exchange before = FOR_LEADERS.contains(key) ? produces.peekLast() : null;
-        if (!held.isEmpty() || isFetching() || before != null) {
+        if (!held.isEmpty() || isFetching() || before != null || !admitted.test(exchange)) {
             held.add(new Held(exchange, before));
             return false;
         }
@@ -60,6 +66,9 @@ final class HeldRequests {
         while (!produces.isEmpty() && produces.element().isFinished()) {
             produces.remove();
         }
+        if (fetch != null && fetch.isFinished()) {
+            fetch = null; // An idle connection must not keep its last response on the heap.
+        }
     }
 
     /** A login is waited for like a fetch: it says who asks what comes behind it. */
@@ -68,7 +77,7 @@ final class HeldRequests {
     }
 
     private boolean isFetching() {
-        return fetch != null && !fetch.isFinished();
+        return fetch != null;
     }
 
     /** Takes the oldest request that may begin now; null when there is none. */
@@ -79,11 +88,23 @@ final class HeldRequests {
         if (first == null || (first.produce() != null && produces.contains(first.produce()))) {
             return null;
         }
+        if (!admitted.test(first.exchange())) {
+            return null;
+        }
         held.remove();
         if (holds(first.exchange().request().key())) {
             fetch = first.exchange();
         }
         return first.exchange();
+    }
+
+    /** Makes a request that was reset the next to begin. */
+    void repeat(Exchange exchange) {
+        held.addFirst(new Held(exchange, null));
+    }
+
+    boolean isEmpty() {
+        return held.isEmpty();
     }
 
     /** Ends all of them without an answer, because the connection is gone. */

@@ -2,6 +2,8 @@ package io.millrace.net;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import io.millrace.net.memory.ConnectionCapacity;
+import io.millrace.net.memory.ConnectionCapacity.Kind;
 import io.millrace.security.tls.SocketUse;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.ByteBuf;
@@ -9,6 +11,8 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.socket.DuplexChannel;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
@@ -37,6 +41,9 @@ public final class HttpsDoor extends ChannelInboundHandlerAdapter {
                     + ANSWER_BODY.length() + "\r\nConnection: close\r\n\r\n" + ANSWER_BODY)
             .getBytes(US_ASCII);
 
+    /** What a connection may queue before {@link HttpOutputGuard} counts it. */
+    private static final WriteBufferWaterMark WRITE_BUFFER = new WriteBufferWaterMark(4 << 10, 16 << 10);
+
     private boolean refused;
 
     private HttpsDoor() {}
@@ -47,13 +54,23 @@ public final class HttpsDoor extends ChannelInboundHandlerAdapter {
     }
 
     /** Stands before every client of a port, if it is for HTTPS or HTTP. */
-    public static void guard(TcpConfig port, ServerBootstrap server) {
+    static void guard(
+            TcpConfig port, ServerBootstrap server, ConnectionCapacity capacity, HttpOutputGuard.Shared output) {
         boolean encrypted = isFor(SocketUse.HTTPS, port);
         if (encrypted || isFor(SocketUse.HTTP, port)) {
             server.handler(new ChannelInboundHandlerAdapter() {
                 @Override
                 public void channelRead(ChannelHandlerContext listening, Object accepted) {
-                    ((Channel) accepted).pipeline().addLast("door", encrypted ? new HttpsDoor() : new HttpDoor());
+                    Channel channel = (Channel) accepted;
+                    Kind kind = encrypted ? Kind.HTTPS : Kind.HTTP;
+                    if (!capacity.enter(kind, String.valueOf(channel.remoteAddress()))) {
+                        channel.unsafe().closeForcibly(); // It has no event loop yet.
+                        return;
+                    }
+                    channel.pipeline()
+                            .addLast(new Counted(capacity, kind))
+                            .addLast(new HttpOutputGuard(output))
+                            .addLast("door", encrypted ? new HttpsDoor() : new HttpDoor());
                     listening.fireChannelRead(accepted);
                 }
             });
@@ -98,6 +115,23 @@ public final class HttpsDoor extends ChannelInboundHandlerAdapter {
 
     private static String address(ChannelHandlerContext channel) {
         return Peer.of(channel.channel(), "HTTP").clientAddress();
+    }
+
+    /** Returns a connection's place when it closes. */
+    private static final class Counted extends ChannelInitializer<Channel> {
+        private final ConnectionCapacity capacity;
+        private final Kind kind;
+
+        Counted(ConnectionCapacity capacity, Kind kind) {
+            this.capacity = capacity;
+            this.kind = kind;
+        }
+
+        @Override
+        protected void initChannel(Channel channel) {
+            channel.config().setWriteBufferWaterMark(WRITE_BUFFER);
+            channel.closeFuture().addListener(closed -> capacity.leave(kind));
+        }
     }
 
     /** Says in the log why a handshake failed, which Vert.x tells without the client's address. */

@@ -1,22 +1,24 @@
 package io.millrace.net;
 
 import io.millrace.api.AccessRefused;
+import io.millrace.net.memory.NetworkMemory;
 import io.millrace.protocol.DecodedRequest;
 import io.millrace.protocol.EncodedResponse;
-import io.millrace.protocol.FrameAssembler;
+import io.millrace.protocol.RequestDecoder;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.channel.ChannelPromise;
 import io.vertx.core.internal.ContextInternal;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -26,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * One client's socket: cuts frames, hands requests to {@link RequestDispatch}, and writes the answers in request order.
  *
  * <pre>
- *   bytes -> FrameAssembler -> HeldRequests -> RequestDispatch -> (handler) -> ResponseQueue -> SliceWriter -> bytes
+ *   bytes -> RequestIntake -> HeldRequests -> RequestDispatch -> (handler) -> ResponseQueue -> ResponseWriter -> bytes
  *               ^                                                                                   |
  *               +------------ not read while ConnectionBudget says too much is held <---------------+
  * </pre>
@@ -36,7 +38,7 @@ import org.slf4j.LoggerFactory;
  */
 @SuppressWarnings(
         "FutureReturnValueIgnored") // A write or close that fails ends in channelInactive, like every other end.
-final class KafkaConnection extends ChannelInboundHandlerAdapter {
+final class KafkaConnection extends ChannelInboundHandlerAdapter implements RequestIntake.Listener {
     private static final Logger log = LoggerFactory.getLogger(KafkaConnection.class);
 
     private static final String ENDED =
@@ -49,19 +51,22 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter {
     private final Peer peer;
     private final Login login;
     private final RequestDispatch dispatch;
-    private final FrameAssembler frames;
+    private final KafkaEndpoint endpoint;
+    private final RequestIntake intake;
+    private final ClientReads reads;
     private final ConnectionBudget budget;
     private final ConnectionQuotas quotas;
-    private final SliceWriter writer;
+    private final ResponseAdmission admission;
+    private final ResponseWriter writer;
+    private final HeldRequests held;
     private final ResponseQueue responses = new ResponseQueue();
-    private final HeldRequests held = new HeldRequests();
     private final Farewells farewells = new Farewells();
     private final TransactionalUse transactions = new TransactionalUse();
 
     private @Nullable ChannelHandlerContext channel;
 
-    /** Whether the socket is being read; false while the budget is spent, or the client is beyond a quota. */
-    private boolean reading = true;
+    /** The connection holds too much, and takes no requests until it holds half of that. */
+    private boolean overBudget;
     /** Answers that told the client to wait, until it has. */
     private int waits;
     /** No more requests are taken and no more answers are made. */
@@ -73,27 +78,36 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter {
     /** A drain of {@link #responses} will follow in this turn of the event loop. */
     private boolean drainScheduled;
 
-    KafkaConnection(
-            ContextInternal context,
-            Login login,
-            RequestDispatch dispatch,
-            FrameAssembler frames,
-            ConnectionBudget budget,
-            ConnectionQuotas quotas,
-            SliceWriter writer) {
+    /** Prepares a socket that has not been read yet. The caller adds the connection to its pipeline. */
+    KafkaConnection(ContextInternal context, Channel socket, Login login, KafkaEndpoint endpoint) {
+        NetworkMemory memory = endpoint.memory();
         this.context = context;
         this.peer = login.peer();
         this.login = login;
-        this.dispatch = dispatch;
-        this.frames = frames;
-        this.budget = budget;
-        this.quotas = quotas;
-        this.writer = writer;
+        this.endpoint = endpoint;
+        this.dispatch = endpoint.dispatch();
+        this.quotas = endpoint.newQuotas();
+        this.budget = new ConnectionBudget(
+                endpoint.limits(), memory.requests().decoded().limitBytes());
+        this.intake = new RequestIntake(
+                memory, endpoint.allocator(), endpoint.limits().maxFrameBytes(), budget, socket.eventLoop(), this);
+        this.reads = ClientReads.install(socket, intake, login.isEncrypted());
+        this.admission =
+                new ResponseAdmission(memory, responses, socket.eventLoop(), this::waitsForMemory, this::drain);
+        this.held = new HeldRequests(admission::mayBegin);
+        this.writer = new ResponseWriter(
+                new SliceWriter(!login.isEncrypted(), memory.responses()),
+                budget,
+                admission,
+                memory.requests(),
+                this::recordsLost,
+                this::responseSent);
     }
 
     @Override
     public void handlerAdded(ChannelHandlerContext channel) {
         this.channel = channel;
+        endpoint.slowClients().add(channel.executor(), this);
     }
 
     private ChannelHandlerContext channel() {
@@ -102,40 +116,76 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelRead(ChannelHandlerContext ignored, Object message) {
-        frames.received((ByteBuf) message);
+        if (closing) {
+            ((ByteBuf) message).release();
+            return;
+        }
+        intake.received((ByteBuf) message);
         takeFrames();
     }
 
     @Override
     public void channelReadComplete(ChannelHandlerContext ignored) {
-        frames.trim();
         drain();
     }
 
-    /** Dispatches what has arrived, as far as the budget allows. */
+    /** Dispatches what has arrived, as far as the limits allow, and decides whether to read more. */
     private void takeFrames() {
         ContextInternal previous = context.beginDispatch();
         try {
-            while (reading && !closing && nextFrame()) {
-                dispatch(frames.takeFrame());
-                pauseIfSpent();
+            for (ByteBuf frame = nextFrame(); frame != null; frame = nextFrame()) {
+                dispatch(frame);
+                overBudget |= budget.mustPause();
             }
         } finally {
             context.endDispatch(previous);
         }
-        if (!closing) {
-            budget.arriving(frames.heldBytes());
-            pauseIfSpent();
-            if (budget.exhaustsNode()) {
-                refuse("the requests of all connections need more than twice queued.max.request.bytes");
-            }
+        pauseOrResume();
+    }
+
+    /** A closing connection is read to no purpose, but unread bytes would reset it before the client has its last response. */
+    private void pauseOrResume() {
+        if (!dead) {
+            reads.setPaused(!closing && (!takesRequests() || intake.isWaiting()));
         }
     }
 
-    private boolean nextFrame() {
-        Optional<String> violation = frames.violation();
-        violation.ifPresent(this::refuse);
-        return violation.isEmpty() && frames.hasFrame();
+    private @Nullable ByteBuf nextFrame() {
+        return takesRequests() || (!closing && intake.holdsReservation()) ? intake.next() : null;
+    }
+
+    private boolean takesRequests() {
+        return !closing && !overBudget && waits == 0;
+    }
+
+    @Override
+    public void waitsForMemory() {
+        endpoint.slowClients().start();
+    }
+
+    @Override
+    public void mayContinue() {
+        try {
+            takeFrames();
+            intake.trim();
+        } catch (RuntimeException | OutOfMemoryError failure) { // Outside the pipeline, which would do the same.
+            exceptionCaught(channel(), failure);
+        }
+    }
+
+    @Override
+    public Optional<String> lengthViolation(int length) {
+        return login.lengthViolation(length);
+    }
+
+    /** Has a slow client give up memory that other connections wait for. */
+    void yieldIfSlow() {
+        if (!dead) {
+            intake.yieldIfSlow();
+            admission.yieldIfSlow();
+            pauseOrResume();
+            writer.checkProgress().ifPresent(this::reject);
+        }
     }
 
     private void dispatch(ByteBuf frame) {
@@ -146,13 +196,16 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter {
         Optional<String> complaint = login.complaint(frame);
         if (complaint.isPresent()) {
             frame.release();
-            refuse(complaint.get());
+            reject(complaint.get());
             return;
+        }
+        if (RequestDecoder.keepsFrameWithoutRecords(frame)) {
+            frame = onHeap(frame);
         }
         DecodedRequest decoded = dispatch.decode(frame);
         if (decoded instanceof DecodedRequest.Refused refused) {
             frame.release();
-            refuse(refused.reason());
+            reject(refused.reason());
             return;
         }
         DecodedRequest.Request request = (DecodedRequest.Request) decoded;
@@ -162,13 +215,24 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter {
             frame.release();
             return;
         }
-        Exchange exchange = new Exchange(login, request, frame, budget.admit(frame.readableBytes()), farewells);
+        int costBytes = RequestCost.of(request.key().id, frame.readableBytes());
+        Exchange exchange = new Exchange(login, request, frame, costBytes, farewells);
+        budget.admit(costBytes, request.key() == ApiKeys.PRODUCE);
+        intake.charge(exchange);
+        exchange.countAppends(endpoint.memory().requests().appends());
         responses.open(exchange);
         if (ending) {
             refuse(exchange, transactional);
         } else if (held.begins(exchange)) {
             begin(exchange);
         }
+    }
+
+    /** A JoinGroup can wait for minutes, and its frame would keep the whole read buffer allocated. */
+    private static ByteBuf onHeap(ByteBuf frame) {
+        ByteBuf copy = Unpooled.wrappedBuffer(ByteBufUtil.getBytes(frame));
+        frame.release();
+        return copy;
     }
 
     /** Nothing is done for who has no login any more; a transactional producer is told so before the connection ends. */
@@ -184,6 +248,7 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter {
     private void answerBare(ByteBuf frame) {
         byte[] message = ByteBufUtil.getBytes(frame);
         frame.release();
+        intake.discharge();
         login.answerBare(message)
                 .onComplete(answer -> onEventLoop(() -> {
                     if (answer.failed() || answer.result().isEmpty()) {
@@ -220,6 +285,7 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter {
         if (dead) {
             settle(exchange);
         } else {
+            admission.finished(exchange);
             scheduleDrain();
         }
     }
@@ -236,17 +302,18 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter {
         drainScheduled = false;
         beginHeld();
         boolean wrote = false;
-        Exchange exchange = closing || !budget.mayAnswer() ? null : responses.takeFinished();
-        while (exchange != null) {
-            budget.answered(exchange.admittedBytes());
-            wrote |= write(exchange);
-            exchange = closing || !budget.mayAnswer() ? null : responses.takeFinished();
+        for (Exchange next = nextResponse(); next != null; next = nextResponse()) {
+            wrote |= write(next);
         }
         if (wrote) {
             channel().flush();
         }
-        frames.trim();
         resumeIfFree();
+    }
+
+    private @Nullable Exchange nextResponse() {
+        Exchange oldest = responses.oldest();
+        return !closing && oldest != null && oldest.isFinished() && writer.mayWrite() ? oldest : null;
     }
 
     private void beginHeld() {
@@ -266,12 +333,14 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter {
 
     private boolean write(Exchange exchange) {
         boolean wrote = false;
+        boolean repeat = false;
         waitFor(quotas.apply() ? quotas.charge(exchange) : ConnectionQuotas.tell(exchange, exchange.waitMs()));
+        responses.take();
         try {
-            Optional<EncodedResponse> encoded = dispatch.encode(exchange);
-            encoded.ifPresent(this::send);
-            wrote = encoded.isPresent();
-        } catch (RuntimeException failed) {
+            Optional<EncodedResponse> encoded = dispatch.encode(exchange, admission.isLowOnMemory());
+            wrote = encoded.isPresent() && writer.write(channel(), exchange, encoded.get());
+            repeat = encoded.isPresent() && !wrote;
+        } catch (RuntimeException | OutOfMemoryError failed) {
             log.error(
                     "{}: closing the connection, the answer to {} cannot be written",
                     peer.clientAddress(),
@@ -279,32 +348,24 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter {
                     failed);
             close();
         }
-        exchange.closeReason().ifPresent(this::closeAfterAnswers);
+        if (repeat) {
+            exchange.reset();
+            responses.reopen(exchange);
+            held.repeat(exchange);
+        } else {
+            admission.answered(exchange);
+            release(exchange);
+            exchange.closeReason().ifPresent(this::closeAfterAnswers);
+        }
+        if (!held.isEmpty()) {
+            scheduleDrain();
+        }
         return wrote;
     }
 
-    private void send(EncodedResponse response) {
-        long sizeBytes = response.sizeBytes();
-        budget.sending(sizeBytes);
-        ChannelPromise done = channel().newPromise();
-        writer.write(channel(), response, done, this::recordsLost);
-        done.addListener(ignored -> sent(sizeBytes));
-    }
-
-    private void sent(long sizeBytes) {
-        boolean wasFull = !budget.mayAnswer();
-        budget.sent(sizeBytes);
-        if (wasFull && budget.mayAnswer()) {
+    private void responseSent() {
+        if (overBudget || !held.isEmpty() || nextResponse() != null) {
             scheduleDrain();
-        } else {
-            resumeIfFree();
-        }
-    }
-
-    private void pauseIfSpent() {
-        if (reading && !closing && budget.mustPause(this::nodeHasMemory)) {
-            reading = false;
-            channel().channel().config().setAutoRead(false);
         }
     }
 
@@ -312,8 +373,7 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter {
     private void waitFor(long waitMs) {
         if (waitMs > 0 && !closing) {
             waits++;
-            reading = false;
-            channel().channel().config().setAutoRead(false);
+            reads.setPaused(true);
             channel()
                     .executor()
                     .schedule(
@@ -327,21 +387,8 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter {
     }
 
     private void resumeIfFree() {
-        if (!reading && !closing && waits == 0 && budget.mayResume()) {
-            reading = true;
-            takeFrames();
-            if (reading && !closing) {
-                channel().channel().config().setAutoRead(true);
-            }
-        }
-    }
-
-    /** Runs on the thread that freed memory. */
-    private void nodeHasMemory() {
-        channel().executor().execute(() -> {
-            budget.nodeHasMemory();
-            resumeIfFree();
-        });
+        overBudget = overBudget ? !budget.mayResume() : budget.mustPause();
+        mayContinue();
     }
 
     /** Ends the connection when its login does not stand any more. To be called on the event loop. */
@@ -355,11 +402,12 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter {
             log.warn("{}: refusing all that it asks: {}", peer.clientAddress(), end.get());
             channel().executor().schedule(this::close, MAX_ENDING_MINUTES, TimeUnit.MINUTES);
         } else {
-            refuse(end.get());
+            reject(end.get());
         }
     }
 
-    private void refuse(String reason) {
+    @Override
+    public void reject(String reason) {
         log.warn("{}: closing the connection: {}", peer.clientAddress(), reason);
         close();
     }
@@ -387,8 +435,9 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter {
     public void channelInactive(ChannelHandlerContext channel) {
         dead = true;
         closing = true;
-        frames.release();
-        budget.arriving(0);
+        endpoint.slowClients().remove(channel.executor(), this);
+        intake.close();
+        admission.close();
         held.abandon();
         farewells.run();
         for (Exchange left = responses.take(); left != null; left = responses.take()) {
@@ -402,7 +451,12 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter {
     /** Frees what the exchange of a dead connection holds, once its handler is done with it. */
     private void settle(Exchange exchange) {
         exchange.discardAnswer();
-        budget.answered(exchange.admittedBytes());
+        release(exchange);
+    }
+
+    private void release(Exchange exchange) {
+        budget.answered(exchange.admittedBytes(), exchange.request().key() == ApiKeys.PRODUCE);
+        exchange.releaseMemory();
     }
 
     @Override

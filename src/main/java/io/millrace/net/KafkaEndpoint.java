@@ -6,19 +6,19 @@ import io.millrace.common.Clock;
 import io.millrace.config.BrokerConfig;
 import io.millrace.config.Listener;
 import io.millrace.metrics.RequestMeters;
-import io.millrace.protocol.FrameAssembler;
+import io.millrace.net.memory.ConnectionCapacity;
+import io.millrace.net.memory.NetworkMemory;
 import io.millrace.protocol.ResponseEncoder;
 import io.millrace.quota.QuotaMeters;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.PooledByteBufAllocator;
-import io.netty.util.internal.PlatformDependent;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * What all instances of {@link KafkaServerVerticle} share: listeners, APIs, limits and the count of request memory.
- * Thread-safe because it is immutable but for the atomic count.
+ * What all instances of {@link KafkaServerVerticle} share: listeners, APIs, limits and memory.
+ * Thread-safe because all its parts are.
  */
 public final class KafkaEndpoint {
     private final List<Listener> listeners;
@@ -27,7 +27,9 @@ public final class KafkaEndpoint {
     private final ByteBufAllocator allocator;
     private final RequestDispatch dispatch;
     private final ApiWatch watch;
-    private final RequestMemory memory;
+    private final NetworkMemory memory;
+    private final SlowClientMonitor slowClients;
+    private final ConnectionCapacity capacity;
     private final Admission admission;
     private final RequestMeters requests;
     private final QuotaMeters quotas;
@@ -45,6 +47,8 @@ public final class KafkaEndpoint {
             Map<String, Gate> gates,
             ApiTable apis,
             ConnectionLimits limits,
+            NetworkMemory memory,
+            ConnectionCapacity capacity,
             Supplier<BrokerConfig> settings,
             ByteBufAllocator allocator,
             RequestMeters requests,
@@ -59,12 +63,14 @@ public final class KafkaEndpoint {
         this.requests = requests;
         this.quotas = quotas;
         this.clock = clock;
-        this.memory = new RequestMemory(limits.maxNodeBytes());
+        this.memory = memory;
+        this.slowClients = new SlowClientMonitor(memory);
+        this.capacity = capacity;
         this.admission = new Admission(settings);
     }
 
     /**
-     * The listeners of a configured node, with limits that fit its direct memory.
+     * The listeners of a configured node.
      *
      * @param config what the node was started with
      * @param gates of the listeners that have one, by name
@@ -77,8 +83,10 @@ public final class KafkaEndpoint {
             Supplier<BrokerConfig> settings,
             ApiTable apis,
             QuotaMeters quotas,
+            NetworkMemory memory,
+            ConnectionCapacity capacity,
             Clock clock) {
-        ConnectionLimits limits = ConnectionLimits.of(config, PlatformDependent.maxDirectMemory());
+        ConnectionLimits limits = ConnectionLimits.of(config);
         RequestMeters requests = new RequestMeters(apis.entries().stream()
                 .map(entry -> new RequestMeters.Api(entry.key().id, entry.key().name))
                 .toList());
@@ -87,6 +95,8 @@ public final class KafkaEndpoint {
                 gates,
                 apis,
                 limits,
+                memory,
+                capacity,
                 settings,
                 PooledByteBufAllocator.DEFAULT,
                 requests,
@@ -130,11 +140,23 @@ public final class KafkaEndpoint {
 
     /** Bytes that requests hold on this node: arriving, or not answered yet. */
     public long requestBytes() {
-        return memory.usedBytes();
+        return memory.requests().usedBytes();
     }
 
-    FrameAssembler newAssembler() {
-        return new FrameAssembler(allocator, limits.maxFrameBytes());
+    public NetworkMemory memory() {
+        return memory;
+    }
+
+    public ConnectionCapacity capacity() {
+        return capacity;
+    }
+
+    SlowClientMonitor slowClients() {
+        return slowClients;
+    }
+
+    ByteBufAllocator allocator() {
+        return allocator;
     }
 
     QuotaMeters quotas() {
@@ -143,9 +165,5 @@ public final class KafkaEndpoint {
 
     ConnectionQuotas newQuotas() {
         return new ConnectionQuotas(quotas, clock);
-    }
-
-    ConnectionBudget newBudget() {
-        return new ConnectionBudget(limits, memory);
     }
 }

@@ -2,10 +2,11 @@ package io.millrace.net;
 
 import io.millrace.common.ListenException;
 import io.millrace.config.Listener;
-import io.millrace.protocol.FrameAssembler;
+import io.millrace.net.memory.ConnectionCapacity.Kind;
 import io.millrace.quota.QuotaKind;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelPipeline;
+import io.netty.channel.WriteBufferWaterMark;
 import io.netty.handler.stream.ChunkedWriteHandler;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
@@ -17,6 +18,7 @@ import io.vertx.core.net.NetSocket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,6 +34,9 @@ public final class KafkaServerVerticle extends VerticleBase {
     private static final Logger log = LoggerFactory.getLogger(KafkaServerVerticle.class);
     private static final String VERTX_HANDLER = "handler";
     private static final String EVERY_INTERFACE = "0.0.0.0";
+
+    /** Below the smallest chunk of records, so that a TLS socket encrypts the next chunk only when it has sent the last. */
+    private static final WriteBufferWaterMark ONE_CHUNK = new WriteBufferWaterMark(1 << 10, 2 << 10);
 
     private final KafkaEndpoint endpoint;
     private final List<NetServer> servers = new ArrayList<>();
@@ -86,13 +91,11 @@ public final class KafkaServerVerticle extends VerticleBase {
         NetSocketInternal socket = (NetSocketInternal) accepted;
         Channel channel = socket.channelHandlerContext().channel();
         Peer peer = Peer.of(channel, listener.name());
-        Optional<String> refusal = endpoint.admission().enter(peer.clientHost());
-        if (refusal.isPresent()) {
-            log.warn("{}: closing the connection: {}", peer.clientAddress(), refusal.get());
+        Gate gate = endpoint.gate(listener);
+        if (!admit(channel, peer, gate.tls().isPresent() ? Kind.KAFKA_TLS : Kind.KAFKA)) {
             channel.close();
             return;
         }
-        channel.closeFuture().addListener(closed -> endpoint.admission().leave(peer.clientHost()));
         long waitMs = endpoint.quotas()
                 .quotas()
                 .ofAddress(peer.clientHost())
@@ -103,7 +106,6 @@ public final class KafkaServerVerticle extends VerticleBase {
             return;
         }
         ChannelPipeline pipeline = channel.pipeline();
-        Gate gate = endpoint.gate(listener);
         Login login = gate.login(peer, vertx.getOrCreateContext());
         login.seenBy(endpoint.watch());
         if (!gate.isOpen()) {
@@ -112,23 +114,32 @@ public final class KafkaServerVerticle extends VerticleBase {
         gate.tls()
                 .ifPresent(port -> pipeline.addFirst("greeting", new TlsGreeting(login, port.names()))
                         .addFirst("door", port.door(peer)));
-        boolean zeroCopy = gate.tls().isEmpty();
-        FrameAssembler frames = endpoint.newAssembler();
-        if (zeroCopy) {
-            channel.config().setRecvByteBufAllocator(new FrameReads(frames));
-        } else if (pipeline.get(ChunkedWriteHandler.class) == null) {
-            pipeline.addBefore(VERTX_HANDLER, "chunks", new ChunkedWriteHandler());
+        if (gate.tls().isPresent()) {
+            channel.config().setWriteBufferWaterMark(ONE_CHUNK);
+            if (pipeline.get(ChunkedWriteHandler.class) == null) {
+                pipeline.addBefore(VERTX_HANDLER, "chunks", new ChunkedWriteHandler());
+            }
         }
-        KafkaConnection connection = new KafkaConnection(
-                (ContextInternal) vertx.getOrCreateContext(),
-                login,
-                endpoint.dispatch(),
-                frames,
-                endpoint.newBudget(),
-                endpoint.newQuotas(),
-                new SliceWriter(zeroCopy));
+        KafkaConnection connection =
+                new KafkaConnection((ContextInternal) vertx.getOrCreateContext(), channel, login, endpoint);
         pipeline.addBefore(VERTX_HANDLER, "kafka", connection);
         gate.policy().ifPresent(policy -> policy.watch(channel, connection::look));
+    }
+
+    /** Counts a connection until it closes, unless a limit rejects it. */
+    @SuppressWarnings("FutureReturnValueIgnored") // addListener returns the close future itself.
+    private boolean admit(Channel channel, Peer peer, Kind kind) {
+        Optional<String> rejection = endpoint.admission().enter(peer.clientHost());
+        if (rejection.isPresent()) {
+            endpoint.capacity().rejected(peer.clientAddress(), rejection.get());
+            return false;
+        }
+        channel.closeFuture().addListener(closed -> endpoint.admission().leave(peer.clientHost()));
+        if (!endpoint.capacity().enter(kind, peer.clientAddress())) {
+            return false;
+        }
+        channel.closeFuture().addListener(closed -> endpoint.capacity().leave(kind));
+        return true;
     }
 
     /** A client that opens connections faster than its quota gets none that it can use, nor a reason to try again at once. */
@@ -156,6 +167,8 @@ public final class KafkaServerVerticle extends VerticleBase {
                 channel.close();
             }
         };
-        channel.eventLoop().schedule(look, patienceMs, TimeUnit.MILLISECONDS);
+        ScheduledFuture<?> timer = channel.eventLoop().schedule(look, patienceMs, TimeUnit.MILLISECONDS);
+        channel.closeFuture()
+                .addListener(closed -> timer.cancel(false)); // The timer would keep a closed connection on the heap.
     }
 }

@@ -120,6 +120,11 @@ class Login {
         return Optional.empty();
     }
 
+    /** Why a frame of this length is not even read. */
+    Optional<String> lengthViolation(int length) {
+        return Optional.empty();
+    }
+
     /** Why nothing is done for the client any more, whatever it asks; empty as long as its login stands. */
     Optional<String> end() {
         return Optional.empty();

@@ -139,10 +139,10 @@ final class RequestDispatch {
     }
 
     /** The answer's bytes; empty when none is wanted. */
-    Optional<EncodedResponse> encode(Exchange exchange) {
+    Optional<EncodedResponse> encode(Exchange exchange, boolean lowOnMemory) {
         Request request = exchange.request();
         return exchange.answer()
                 .map(answer -> encoder.encode(
-                        request.key(), request.version(), request.header().correlationId(), answer));
+                        request.key(), request.version(), request.header().correlationId(), answer, lowOnMemory));
     }
 }

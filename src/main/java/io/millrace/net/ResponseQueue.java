@@ -1,7 +1,7 @@
 package io.millrace.net;
 
 import java.util.ArrayDeque;
-import java.util.Queue;
+import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,18 +10,22 @@ import org.jspecify.annotations.Nullable;
  * <p>Confined to the connection's event loop. Bounded by the connection's budget, which every request is charged to.
  */
 final class ResponseQueue {
-    private final Queue<Exchange> waiting = new ArrayDeque<>();
+    private final Deque<Exchange> waiting = new ArrayDeque<>(1);
 
     /** Reserves the next place for the answer of {@code exchange}. */
     void open(Exchange exchange) {
         waiting.add(exchange);
     }
 
-    /** Takes the oldest exchange if it is finished; null when there is none, or it is not. */
+    /** Puts the exchange that was taken last back in its place. */
+    void reopen(Exchange exchange) {
+        waiting.addFirst(exchange);
+    }
+
+    /** The oldest exchange; null when there is none. */
     @Nullable
-    Exchange takeFinished() {
-        Exchange oldest = waiting.peek();
-        return oldest != null && oldest.isFinished() ? waiting.poll() : null;
+    Exchange oldest() {
+        return waiting.peek();
     }
 
     /** Takes the oldest exchange, finished or not; null when there is none. */

@@ -107,9 +107,6 @@ final class SaslLogin extends Login implements SaslDialog {
         short api = frame.readableBytes() < 2 ? -1 : frame.getShort(frame.readerIndex());
         Session now = session;
         if (now == null) {
-            if (frame.readableBytes() > policy.maxMessageBytes()) {
-                return Optional.of("a message of " + frame.readableBytes() + " bytes before the login");
-            }
             return BEFORE_LOGIN.contains(api)
                     ? Optional.empty()
                     : Optional.of("it has not logged in, as listener " + peer().listener() + " asks for");
@@ -121,6 +118,13 @@ final class SaslLogin extends Login implements SaslDialog {
             return Optional.of("its login has ended and was not renewed");
         }
         return Optional.empty();
+    }
+
+    @Override
+    Optional<String> lengthViolation(int length) {
+        return session == null && length > policy.maxMessageBytes()
+                ? Optional.of("a message of " + length + " bytes before the login")
+                : Optional.empty();
     }
 
     @Override

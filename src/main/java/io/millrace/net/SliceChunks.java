@@ -1,5 +1,6 @@
 package io.millrace.net;
 
+import io.millrace.net.memory.ResponseMemory;
 import io.millrace.record.RecordSlice;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
@@ -15,18 +16,24 @@ import java.util.function.Consumer;
  * at most one chunk is in memory at a time.
  */
 final class SliceChunks implements ChunkedInput<ByteBuf> {
-    static final int CHUNK_BYTES = 256 << 10;
+    /** Left free in each chunk, so that the encrypted chunk still fits the allocator's size class. */
+    private static final int TLS_OVERHEAD_DIVISOR = 64;
 
     private final RecordSlice slice;
     private final Consumer<IOException> lost;
+    private final ResponseMemory memory;
     private int position;
+
+    /** The last chunk. The socket asks for the next one only when it has sent this one. */
+    private int heldBytes;
 
     /**
      * Wraps a slice.
      *
      * @param lost told when the records cannot be read, so that the rest of the answer cannot be sent
      */
-    SliceChunks(RecordSlice slice, Consumer<IOException> lost) {
+    SliceChunks(RecordSlice slice, ResponseMemory memory, Consumer<IOException> lost) {
+        this.memory = memory;
         this.slice = slice;
         this.lost = lost;
     }
@@ -38,7 +45,9 @@ final class SliceChunks implements ChunkedInput<ByteBuf> {
 
     @Override
     public ByteBuf readChunk(ByteBufAllocator allocator) throws IOException {
-        int sizeBytes = Math.min(CHUNK_BYTES, slice.sizeBytes() - position);
+        int chunkBytes = memory.nextChunkBytes();
+        int sizeBytes = Math.min(chunkBytes - chunkBytes / TLS_OVERHEAD_DIVISOR, slice.sizeBytes() - position);
+        hold(sizeBytes);
         ByteBuf chunk = allocator.directBuffer(sizeBytes);
         try {
             ByteBuffer target = chunk.nioBuffer(0, sizeBytes);
@@ -53,6 +62,13 @@ final class SliceChunks implements ChunkedInput<ByteBuf> {
             chunk.release();
             lost.accept(failed);
             throw failed;
+        }
+    }
+
+    private void hold(int bytes) {
+        if (bytes != heldBytes) {
+            memory.chunked(bytes - heldBytes);
+            heldBytes = bytes;
         }
     }
 
@@ -75,6 +91,7 @@ final class SliceChunks implements ChunkedInput<ByteBuf> {
 
     @Override
     public void close() {
+        hold(0);
         slice.close();
     }
 }

@@ -1,5 +1,6 @@
 package io.millrace.net;
 
+import io.millrace.net.memory.ResponseMemory;
 import io.millrace.protocol.EncodedResponse;
 import io.millrace.protocol.EncodedResponse.Part;
 import io.millrace.record.RecordSlice;
@@ -18,6 +19,7 @@ import java.util.function.Consumer;
 @SuppressWarnings("FutureReturnValueIgnored") // A write that fails closes the socket; the last part tells who waits.
 public final class SliceWriter {
     private final boolean zeroCopy;
+    private final ResponseMemory memory;
 
     /**
      * Chooses the way for one connection.
@@ -25,6 +27,12 @@ public final class SliceWriter {
      * @param zeroCopy false under TLS, whose pipeline must contain a chunked write handler
      */
     public SliceWriter(boolean zeroCopy) {
+        this(zeroCopy, new ResponseMemory(Long.MAX_VALUE)); // For the few sockets between nodes: always full chunks.
+    }
+
+    /** The same for a client, whose chunks shrink as {@code memory} fills. */
+    SliceWriter(boolean zeroCopy, ResponseMemory memory) {
+        this.memory = memory;
         this.zeroCopy = zeroCopy;
     }
 
@@ -53,7 +61,7 @@ public final class SliceWriter {
 
     private Object region(RecordSlice records, Consumer<IOException> lost) {
         if (!zeroCopy) {
-            return new SliceChunks(records, lost);
+            return new SliceChunks(records, memory, lost);
         }
         if (!records.mayKeepOpen()) {
             return new CopiedSliceRegion(records, lost);

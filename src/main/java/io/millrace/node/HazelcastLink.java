@@ -13,6 +13,7 @@ import io.millrace.config.BrokerConfig;
 import io.millrace.net.GuardedTransport;
 import io.millrace.net.member.MemberSockets;
 import io.millrace.net.member.MemberTransport;
+import io.millrace.net.memory.ConnectionCapacity;
 import io.millrace.node.address.ClusterAddress;
 import io.millrace.node.port.PrivateCluster;
 import io.millrace.security.tls.SocketUse;
@@ -59,6 +60,7 @@ final class HazelcastLink {
             RandomGenerator random,
             StartSteps steps,
             Telemetry telemetry,
+            ConnectionCapacity connections,
             Consumer<Vertx> beforeMetadata,
             Consumer<Supplier<String>> onWaiting,
             Consumer<String> onLost)
@@ -97,8 +99,8 @@ final class HazelcastLink {
         sockets.ifPresent(known -> node.announceTls(eventBus, known::isSecured));
         Vertx vertx = node.awaitJoined(telemetry
                 .vertx(options)
-                .withTransport(
-                        sockets.<GuardedTransport>map(MemberTransport::new).orElseGet(GuardedTransport::new))
+                .withTransport(sockets.<GuardedTransport>map(known -> new MemberTransport(known, connections))
+                        .orElseGet(() -> new GuardedTransport(connections)))
                 .withClusterManager(node.clusterManager())
                 .buildClustered()
                 .recover(failure -> Future.failedFuture(

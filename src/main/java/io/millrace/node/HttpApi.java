@@ -3,6 +3,7 @@ package io.millrace.node;
 import io.millrace.cluster.BrokerRegistration;
 import io.millrace.cluster.hazelcast.HazelcastClusterStore;
 import io.millrace.common.Clock;
+import io.millrace.common.memory.HeapBudget;
 import io.millrace.config.BrokerConfig;
 import io.millrace.config.HttpConfig;
 import io.millrace.http.HealthCheck;
@@ -58,7 +59,13 @@ final class HttpApi {
     private final Optional<HttpVerticle> registry;
     private List<Future<String>> listening = List.of();
 
-    HttpApi(BrokerConfig config, PortSecurity security, HeapReport heapReport, Clock clock, RandomGenerator random)
+    HttpApi(
+            BrokerConfig config,
+            PortSecurity security,
+            HeapBudget heap,
+            HeapReport heapReport,
+            Clock clock,
+            RandomGenerator random)
             throws IOException {
         this.random = random;
         this.config = config;
@@ -67,7 +74,7 @@ final class HttpApi {
         this.security = security;
         this.heapReport = heapReport;
         this.tls = security.ofHttp(this::renew);
-        this.memory = new HttpMemory(http.maxBufferedBytes());
+        this.memory = new HttpMemory(http.maxBufferedBytes(), heap);
         this.registry = http.ofRegistry().map(port -> new HttpVerticle(port, tls, gate, memory));
     }
 

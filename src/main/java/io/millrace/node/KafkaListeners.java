@@ -1,14 +1,21 @@
 package io.millrace.node;
 
+import io.millrace.config.ConnectionConfig;
 import io.millrace.config.Listener;
+import io.millrace.metrics.FigureSource;
 import io.millrace.net.KafkaEndpoint;
 import io.millrace.net.KafkaServerVerticle;
+import io.millrace.net.memory.ConnectionCapacity;
+import io.millrace.net.memory.FrameSpool;
+import io.millrace.net.memory.NetworkMemory;
 import io.millrace.node.port.OpenPorts;
 import io.millrace.node.port.PortSecurity;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,7 +29,12 @@ final class KafkaListeners {
     private final PortSecurity security;
     private final KafkaEndpoint endpoint;
 
-    KafkaListeners(NodeBasis node, NodeMetadata metadata, PortSecurity security, NodeServices services)
+    KafkaListeners(
+            NodeBasis node,
+            NodeMetadata metadata,
+            PortSecurity security,
+            NodeServices services,
+            ConnectionCapacity connections)
             throws IOException {
         this.node = node;
         this.metadata = metadata;
@@ -31,9 +43,31 @@ final class KafkaListeners {
                 node.config(),
                 security.gates(node.config()),
                 metadata::config,
-                services.apis(node.clock(), node.random()),
+                services.apis(node.heap(), node.clock(), node.random()),
                 services.quotas(),
+                memory(node),
+                connections,
                 node.clock());
+    }
+
+    private static NetworkMemory memory(NodeBasis node) {
+        ConnectionConfig config = node.config().connections();
+        FrameSpool spool = new FrameSpool(node.config().logDirs(), config.maxSpoolBytes());
+        // Not a Vert.x worker, whose interrupt would close the file. Each connection has at most one operation queued.
+        ExecutorService thread = Executors.newSingleThreadExecutor(task -> {
+            Thread made = new Thread(task, "millrace-spool");
+            made.setDaemon(true);
+            return made;
+        });
+        node.steps().done("the request spool", () -> {
+            thread.shutdown();
+            spool.close();
+        });
+        return NetworkMemory.of(config, node.heap().maxHeapBytes(), spool, task -> {
+            if (!thread.isShutdown()) { // The spool is closed, and with it all its entries.
+                thread.execute(task);
+            }
+        });
     }
 
     /**
@@ -54,6 +88,24 @@ final class KafkaListeners {
         security.watch(vertx, metadata::config);
         security.warning().ifPresent(log::warn);
         return addresses(servers.get(0).boundPorts());
+    }
+
+    /** The memory of requests and responses, and the connections that wait for it or were rejected. */
+    static FigureSource memoryFigures(KafkaEndpoint endpoint) {
+        NetworkMemory memory = endpoint.memory();
+        return out -> {
+            out.gauge("millrace_response_bytes", "Bytes that responses hold until clients have read them")
+                    .sample(memory.responses().usedBytes());
+            out.gauge("millrace_request_spool_bytes", "Bytes of incomplete requests that are kept on disk")
+                    .sample(memory.spool().usedBytes());
+            out.gauge("millrace_connections_waiting", "Connections that wait for memory")
+                    .sample(memory.requests().waiterCount(), "memory", "request")
+                    .sample(memory.responses().waiterCount(), "memory", "response");
+            out.counter(
+                            "millrace_connections_rejected_total",
+                            "Connections that were closed because a limit was reached")
+                    .sample(endpoint.capacity().rejections());
+        };
     }
 
     KafkaEndpoint endpoint() {

@@ -16,6 +16,7 @@ import io.millrace.logging.LogSettings;
 import io.millrace.metrics.FigureSource;
 import io.millrace.net.GuardedTransport;
 import io.millrace.net.KafkaEndpoint;
+import io.millrace.net.memory.ConnectionCapacity;
 import io.millrace.node.address.AddressSearch;
 import io.millrace.node.address.ClusterAddress;
 import io.millrace.node.memory.HeapMonitor;
@@ -58,6 +59,7 @@ public final class MillraceBroker implements RunningNode {
     private final Telemetry telemetry = new Telemetry();
     private final HeapBudget heap;
     private final HeapMonitor heapMonitor;
+    private final ConnectionCapacity connections;
     private final AuditTrail trail;
     private final PortSecurity security;
     private final HttpApi http;
@@ -66,10 +68,11 @@ public final class MillraceBroker implements RunningNode {
         this.config = config;
         this.clock = clock;
         this.heap = new HeapBudget(Runtime.getRuntime().maxMemory(), config.heapLimits());
+        this.connections = ConnectionCapacity.of(heap, clock);
         this.heapMonitor = new HeapMonitor(heap, config.logDirs().get(0), clock, exit);
         this.trail = new AuditTrail(config.audit(), config.nodeId(), BuildVersion.text(), clock);
         this.security = new PortSecurity(config, clock);
-        this.http = new HttpApi(config, security, heapMonitor.report(), clock, random);
+        this.http = new HttpApi(config, security, heap, heapMonitor.report(), clock, random);
     }
 
     /** Starts a node in a process that it shares with other work, and that it therefore never ends. */
@@ -137,7 +140,7 @@ public final class MillraceBroker implements RunningNode {
     private Foundation alone() throws IOException {
         Vertx vertx = telemetry
                 .vertx(EventLoops.options(config))
-                .withTransport(new GuardedTransport())
+                .withTransport(new GuardedTransport(connections))
                 .build();
         steps.done("the verticles", () -> vertx.close().await());
         listenForHttp(vertx);
@@ -154,6 +157,7 @@ public final class MillraceBroker implements RunningNode {
                 random,
                 steps,
                 telemetry,
+                connections,
                 this::listenForHttp,
                 http::tellOfWaiting,
                 restartWanted::tryComplete);
@@ -211,7 +215,7 @@ public final class MillraceBroker implements RunningNode {
         trail.ruledBy(services.access());
         Housekeeping housekeeping = partitions.housekeeping();
         newLogin = FirstLogin.make(config, services);
-        KafkaListeners kafka = new KafkaListeners(node, metadata, security, services);
+        KafkaListeners kafka = new KafkaListeners(node, metadata, security, services, connections);
         addresses.addAll(kafka.start());
         housekeeping.start();
         member.ifPresent(ClusterMember::enter);

@@ -93,6 +93,7 @@ final class NodeFigures {
                         cluster, this::quorum, directory, minInsyncReplicas::applyAsInt, node.nodeId(), series * 20),
                 new FlushFigures(partitions.flushes()),
                 new RequestFigures(endpoint.requests(), endpoint::connectionCount, endpoint::requestBytes),
+                KafkaListeners.memoryFigures(endpoint),
                 out -> offlineDirectories(out, logs),
                 services.clients(),
                 services.disks(),

@@ -21,6 +21,7 @@ import io.millrace.cluster.controller.Controller;
 import io.millrace.cluster.runtime.MetadataCommands;
 import io.millrace.common.Clock;
 import io.millrace.common.Refusal;
+import io.millrace.common.memory.HeapBudget;
 import io.millrace.config.BrokerConfig;
 import io.millrace.config.DelegationTokenConfig;
 import io.millrace.mirror.MirrorService;
@@ -94,11 +95,11 @@ record NodeServices(
     private static final Logger log = LoggerFactory.getLogger(NodeServices.class);
 
     /** The Kafka protocol over them. */
-    ApiTable apis(Clock clock, RandomGenerator random) {
+    ApiTable apis(HeapBudget heap, Clock clock, RandomGenerator random) {
         ApiTable.Builder apis = ApiTable.builder();
         ConnectionApis.addTo(apis, cluster, config.nodeId());
         TelemetryApis.addTo(apis, cluster, clients, random);
-        DataApis.addTo(apis, data, cluster, config, clock, random);
+        DataApis.addTo(apis, data, cluster, config, heap, clock, random);
         TopicApis.addTo(apis, cluster, topics, configs);
         LoggerLevels loggers = new LoggerLevels((LoggerContext) LoggerFactory.getILoggerFactory());
         AdminApis.addTo(

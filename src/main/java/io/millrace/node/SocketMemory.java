@@ -12,8 +12,16 @@ public final class SocketMemory {
      * system property that is set already stays.
      */
     public static void share() {
-        if (System.getProperty(ALLOCATOR) == null) {
-            System.setProperty(ALLOCATOR, "pooled");
+        setDefault(ALLOCATOR, "pooled");
+        // Each thread caches freed buffers of every size up to 32 KB. With Netty's 256 of each, one thread can keep
+        // over 40 MB.
+        setDefault("io.netty.allocator.smallCacheSize", "16");
+        setDefault("io.netty.allocator.normalCacheSize", "16");
+    }
+
+    private static void setDefault(String property, String value) {
+        if (System.getProperty(property) == null) {
+            System.setProperty(property, value);
         }
     }
 }

@@ -3,8 +3,10 @@ package io.millrace.protocol;
 import io.millrace.common.Invariants;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
+import io.netty.buffer.Unpooled;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Confined to the connection's event loop. Memory grows with the bytes that arrived, not with the length that was
  * claimed: an incomplete frame holds at most twice its received bytes, unless a frame of half its size was completed on this
- * connection before. A connection that is silent between frames holds no buffer.
+ * connection before, or its owner has reserved it ({@link #expect}). A connection that is silent between frames holds no buffer.
  */
 public final class FrameAssembler {
     /** The first bytes of a client that begins with TLS; as a length they are beyond any limit. */
@@ -27,8 +29,20 @@ public final class FrameAssembler {
     private static final int MAX_TRUSTED_BYTES = 4 << 20;
     private static final int FRAMES_PER_BUFFER = 4;
 
+    /** What a TLS record that crosses the end of a frame can add; without space for it the whole frame would be copied. */
+    private static final int TLS_RECORD_BYTES = 16 << 10;
+
+    private static final int MAX_HEAP_BYTES = 2 * TLS_RECORD_BYTES;
+
     private final ByteBufAllocator allocator;
     private final int maxFrameBytes;
+    private final BooleanSupplier lowOnMemory;
+
+    /** The rest of a frame that is taken in parts; 0 if the pending bytes begin with a length field. */
+    private int restBytes;
+
+    /** Whether bytes arrive in buffers of their own, as under TLS. */
+    private boolean copies;
 
     /** Bytes read and not yet taken, between its indices; null when there are none. */
     private @Nullable ByteBuf buffer;
@@ -45,6 +59,12 @@ public final class FrameAssembler {
      * @param maxFrameBytes largest length a client may claim
      */
     public FrameAssembler(ByteBufAllocator allocator, int maxFrameBytes) {
+        this(allocator, maxFrameBytes, () -> false);
+    }
+
+    /** The same, with buffers no larger than necessary while {@code lowOnMemory} is true. */
+    public FrameAssembler(ByteBufAllocator allocator, int maxFrameBytes, BooleanSupplier lowOnMemory) {
+        this.lowOnMemory = lowOnMemory;
         this.allocator = allocator;
         this.maxFrameBytes = maxFrameBytes;
     }
@@ -65,6 +85,7 @@ public final class FrameAssembler {
             if (bytes == window && buffer != null) {
                 buffer.writerIndex(buffer.writerIndex() + count);
             } else {
+                copies = true;
                 writable(count).writeBytes(bytes);
             }
         } finally {
@@ -106,6 +127,40 @@ public final class FrameAssembler {
         return source.readRetainedSlice(length);
     }
 
+    /** Takes the next bytes of an incomplete frame, starting with its length field. The rest must be taken in the same way. */
+    public ByteBuf takePart(int count) {
+        restBytes = (restBytes == 0 ? LENGTH_BYTES + nextLength() : restBytes) - count;
+        ByteBuf part = held().readRetainedSlice(count);
+        if (pendingBytes() == 0) {
+            release();
+        }
+        return part;
+    }
+
+    /** Makes space for this many pending bytes, so that they are not copied again. */
+    public void expect(int totalBytes) {
+        if (held().writableBytes() < totalBytes - pendingBytes()) {
+            int slackBytes = copies && totalBytes > MAX_FRESH_BUFFER_BYTES ? TLS_RECORD_BYTES : 0;
+            moveTo(allocator.directBuffer(Math.max(totalBytes + slackBytes, freshBytes())));
+        }
+    }
+
+    /** Like {@link #trim}; also moves a few pending bytes to the heap if their buffer is large or memory is low. */
+    public void shrink() {
+        trim();
+        if (buffer == null || !buffer.isDirect() || pendingBytes() > MAX_HEAP_BYTES) {
+            return;
+        }
+        int capacity = buffer.capacity();
+        if (capacity > MAX_FRESH_BUFFER_BYTES || (capacity > MIN_WINDOW_BYTES && lowOnMemory.getAsBoolean())) {
+            if (buffer.isReadable()) {
+                moveTo(Unpooled.wrappedBuffer(new byte[pendingBytes()]).clear());
+            } else {
+                release();
+            }
+        }
+    }
+
     /** Gives the buffer back when nobody needs it; to be called when reading pauses and when a frame was released. */
     public void trim() {
         if (buffer != null && !buffer.isReadable() && buffer.refCnt() == 1) {
@@ -126,11 +181,23 @@ public final class FrameAssembler {
         return buffer == null || !buffer.isReadable() ? 0 : buffer.capacity();
     }
 
-    private int pendingBytes() {
+    /** The direct memory of the current buffer. */
+    public int directBytes() {
+        return buffer == null || !buffer.isDirect() ? 0 : buffer.capacity();
+    }
+
+    /** Bytes that were read and not taken. */
+    public int pendingBytes() {
         return buffer == null ? 0 : buffer.readableBytes();
     }
 
-    private int nextLength() {
+    /** The first field of the next frame, or -1 if the frame is too short. The field must have arrived. */
+    public short nextApiKey() {
+        return nextLength() < Short.BYTES ? -1 : held().getShort(held().readerIndex() + LENGTH_BYTES);
+    }
+
+    /** The length field of the next frame, which must have arrived. */
+    public int nextLength() {
         ByteBuf source = held();
         return source.getInt(source.readerIndex());
     }
@@ -142,7 +209,11 @@ public final class FrameAssembler {
     /** A buffer with space for at least {@code count} more bytes, and for the rest of the frame where that is trusted. */
     private ByteBuf writable(int count) {
         if (buffer != null && !buffer.isReadable() && buffer.refCnt() == 1) {
-            buffer.clear();
+            if (buffer.isDirect() && buffer.capacity() <= MAX_FRESH_BUFFER_BYTES) {
+                buffer.clear();
+            } else {
+                release();
+            }
         }
         if (buffer == null || buffer.writableBytes() < Math.max(count, trustedRest())) {
             replace(count);
@@ -153,7 +224,7 @@ public final class FrameAssembler {
     /** Bytes still missing in the current frame, or 0 when it is too large to be believed. */
     private int trustedRest() {
         int pending = pendingBytes();
-        if (pending < LENGTH_BYTES || nextLength() > trustedBytes()) {
+        if (pending < LENGTH_BYTES || restBytes > 0 || nextLength() > trustedBytes() || lowOnMemory.getAsBoolean()) {
             return 0;
         }
         return Math.max(0, nextLength() + LENGTH_BYTES - pending);
@@ -168,6 +239,9 @@ public final class FrameAssembler {
      * its length is here, so the less was read before, the less is copied.
      */
     private int freshBytes() {
+        if (lowOnMemory.getAsBoolean()) {
+            return MIN_WINDOW_BYTES;
+        }
         if (recentFrameBytes > MAX_FRESH_BUFFER_BYTES) {
             return MIN_BUFFER_BYTES;
         }
@@ -176,8 +250,10 @@ public final class FrameAssembler {
     }
 
     private void replace(int count) {
-        int pending = pendingBytes();
-        ByteBuf next = allocator.directBuffer(nextCapacity(pending, count));
+        moveTo(allocator.directBuffer(nextCapacity(pendingBytes(), count)));
+    }
+
+    private void moveTo(ByteBuf next) {
         if (buffer != null) {
             next.writeBytes(buffer);
             buffer.release();
@@ -187,7 +263,7 @@ public final class FrameAssembler {
 
     private int nextCapacity(int pending, int count) {
         int needed = Math.max(pending + count, pending + trustedRest());
-        if (pending < LENGTH_BYTES) {
+        if (pending < LENGTH_BYTES || restBytes > 0) {
             return Math.max(needed, freshBytes());
         }
         long whole = (long) nextLength() + LENGTH_BYTES;

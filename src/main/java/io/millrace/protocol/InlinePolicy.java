@@ -11,10 +11,18 @@ final class InlinePolicy {
     static final int MAX_SLICE_BYTES = 16 << 10;
     static final int MAX_ANSWER_BYTES = 1 << 20;
 
+    /** Up to this size a copy takes less memory than the objects that send a slice from its file. */
+    static final int MAX_SLICE_BYTES_WHEN_LOW = 256;
+
+    private final int maxSliceBytes;
     private int inlinedBytes;
 
+    InlinePolicy(boolean lowOnMemory) {
+        this.maxSliceBytes = lowOnMemory ? MAX_SLICE_BYTES_WHEN_LOW : MAX_SLICE_BYTES;
+    }
+
     boolean inlines(int sliceBytes) {
-        if (sliceBytes > MAX_SLICE_BYTES || inlinedBytes + sliceBytes > MAX_ANSWER_BYTES) {
+        if (sliceBytes > maxSliceBytes || inlinedBytes + sliceBytes > MAX_ANSWER_BYTES) {
             return false;
         }
         inlinedBytes += sliceBytes;

@@ -4,6 +4,7 @@ import io.millrace.protocol.DecodedRequest.Refused;
 import io.millrace.protocol.DecodedRequest.Request;
 import io.netty.buffer.ByteBuf;
 import java.nio.BufferUnderflowException;
+import java.util.Optional;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.RequestHeaderData;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -48,9 +49,9 @@ public final class RequestDecoder {
         if (!supported && key != ApiKeys.API_VERSIONS) {
             return new Refused("version " + version + " of " + key + " is not supported");
         }
-        if (key != ApiKeys.PRODUCE && frame.readableBytes() > MAX_BYTES_WITHOUT_RECORDS) {
-            return new Refused("the " + key + " request of " + frame.readableBytes() + " bytes is larger than "
-                    + MAX_BYTES_WITHOUT_RECORDS + " bytes");
+        Optional<String> tooLong = lengthViolation(id, frame.readableBytes());
+        if (tooLong.isPresent()) {
+            return new Refused(tooLong.get());
         }
         try {
             return supported ? read(key, version, frame) : readUnknownApiVersions(version, frame);
@@ -58,6 +59,24 @@ public final class RequestDecoder {
             return new Refused("the " + key + " request (version " + version + ", " + frame.readableBytes()
                     + " bytes) is malformed: " + reason(malformed));
         }
+    }
+
+    /** Why a request of this length is rejected; known before the request has arrived. */
+    public static Optional<String> lengthViolation(short apiKey, int length) {
+        if (apiKey == ApiKeys.PRODUCE.id || length <= MAX_BYTES_WITHOUT_RECORDS) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                ApiKeys.hasId(apiKey)
+                        ? "the " + ApiKeys.forId(apiKey) + " request of " + length + " bytes is larger than "
+                                + MAX_BYTES_WITHOUT_RECORDS + " bytes"
+                        : "API key " + apiKey + " is unknown");
+    }
+
+    /** Whether the request keeps pointing into its frame although it has no records, as JoinGroup does. */
+    public static boolean keepsFrameWithoutRecords(ByteBuf frame) {
+        short id = frame.readableBytes() < Short.BYTES ? -1 : frame.getShort(frame.readerIndex());
+        return id != ApiKeys.PRODUCE.id && ApiKeys.hasId(id) && ApiKeys.forId(id).requiresDelayedAllocation;
     }
 
     private static String reason(RuntimeException malformed) {

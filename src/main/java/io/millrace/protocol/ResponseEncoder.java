@@ -5,6 +5,7 @@ import io.netty.buffer.ByteBufAllocator;
 import java.io.UncheckedIOException;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.ResponseHeaderData;
+import org.apache.kafka.common.message.ShareFetchResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.MessageSizeAccumulator;
@@ -30,16 +31,21 @@ public final class ResponseEncoder {
      * @throws UncheckedIOException when a slice could not be read
      */
     public EncodedResponse encode(ApiKeys key, short version, int correlationId, ApiMessage body) {
+        return encode(key, version, correlationId, body, false);
+    }
+
+    /** The same; with {@code lowOnMemory} even small slices are left in their files. */
+    public EncodedResponse encode(ApiKeys key, short version, int correlationId, ApiMessage body, boolean lowOnMemory) {
         ResponseHeaderData header = new ResponseHeaderData().setCorrelationId(correlationId);
         short headerVersion = key.responseHeaderVersion(version);
         ObjectSerializationCache cache = new ObjectSerializationCache();
-        Sizes sizes = new Sizes();
+        Sizes sizes = new Sizes(new InlinePolicy(lowOnMemory));
         ResponseWritable writable = null;
         try {
             header.addSize(sizes, cache, headerVersion);
             body.addSize(sizes, cache, version);
             ByteBuf buffer = allocator.directBuffer(LENGTH_BYTES + sizes.bufferBytes());
-            writable = new ResponseWritable(buffer);
+            writable = new ResponseWritable(buffer, new InlinePolicy(lowOnMemory));
             writable.writeInt(sizes.totalSize());
             header.write(writable, cache, headerVersion);
             body.write(writable, cache, version);
@@ -61,6 +67,12 @@ public final class ResponseEncoder {
                     discard(partition.records());
                 }
             }
+        } else if (body instanceof ShareFetchResponseData fetch) {
+            for (var topic : fetch.responses()) {
+                for (var partition : topic.partitions()) {
+                    discard(partition.records());
+                }
+            }
         }
     }
 
@@ -72,7 +84,11 @@ public final class ResponseEncoder {
 
     /** Counts apart what goes into the buffer and what is sent from files. */
     private static final class Sizes extends MessageSizeAccumulator {
-        private final InlinePolicy inline = new InlinePolicy();
+        private final InlinePolicy inline;
+
+        Sizes(InlinePolicy inline) {
+            this.inline = inline;
+        }
 
         @Override
         public void addZeroCopyBytes(int size) {

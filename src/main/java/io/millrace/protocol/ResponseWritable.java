@@ -20,11 +20,12 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
  */
 final class ResponseWritable implements Writable {
     private final ByteBuf buffer;
-    private final InlinePolicy inline = new InlinePolicy();
+    private final InlinePolicy inline;
     private final List<Part> parts = new ArrayList<>(1);
     private int cutPosition;
 
-    ResponseWritable(ByteBuf buffer) {
+    ResponseWritable(ByteBuf buffer, InlinePolicy inline) {
+        this.inline = inline;
         this.buffer = buffer;
     }
 

@@ -93,13 +93,15 @@ class KafkaServerTest {
     @BeforeEach
     void start() {
         vertx = sockets.vertx();
-        ConnectionLimits limits = new ConnectionLimits(
-                MAX_FRAME_BYTES, MAX_IN_FLIGHT_BYTES, MAX_UNSENT_BYTES, 8 << 20, 0, 10_000, 50, 0, 0);
+        ConnectionLimits limits =
+                new ConnectionLimits(MAX_FRAME_BYTES, MAX_IN_FLIGHT_BYTES, MAX_UNSENT_BYTES, 0, 10_000, 50, 0, 0);
         endpoint = new KafkaEndpoint(
                 List.of(new Listener("PLAINTEXT", "127.0.0.1", 0)),
                 Map.of(),
                 apis(),
                 limits,
+                TestNetwork.memory(),
+                TestNetwork.capacity(),
                 () -> BrokerConfig.defaults().with("max.connections.per.ip", "20"),
                 allocator,
                 new RequestMeters(List.of()),
@@ -388,7 +390,7 @@ class KafkaServerTest {
     @Test
     void stopsReadingWhenTooMuchIsInFlightAndGoesOnAfterwards() {
         WireClient client = connect();
-        int atMost = MAX_IN_FLIGHT_BYTES / ConnectionBudget.MIN_REQUEST_BYTES + 1;
+        int atMost = MAX_IN_FLIGHT_BYTES / RequestCost.MIN_BYTES + 1;
         int count = 3 * atMost;
         for (int i = 0; i < count; i++) {
             client.send(ApiKeys.INIT_PRODUCER_ID, 4, i, new InitProducerIdRequestData());

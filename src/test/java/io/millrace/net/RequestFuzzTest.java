@@ -301,7 +301,7 @@ class RequestFuzzTest {
         AtomicReference<Exchange> finished = new AtomicReference<>();
         dispatch.handle(exchange, Runnable::run, finished::set);
         assertThat(finished.get()).as("finished").isSameAs(exchange);
-        return dispatch.encode(exchange).map(RequestFuzzTest::flatten);
+        return dispatch.encode(exchange, false).map(RequestFuzzTest::flatten);
     }
 
     private static byte[] flatten(EncodedResponse response) {

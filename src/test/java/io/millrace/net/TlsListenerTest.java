@@ -59,12 +59,14 @@ class TlsListenerTest {
 
     private int start(ClientCertificates clients, TlsPort... made) throws Exception {
         TlsPort tls = made.length > 0 ? made[0] : new TlsPort(settings(clients), keys("node"));
-        ConnectionLimits limits = new ConnectionLimits(1 << 20, 1 << 20, 16 << 20, 32 << 20, 0, 10_000, 50, 0, 0);
+        ConnectionLimits limits = new ConnectionLimits(1 << 20, 1 << 20, 16 << 20, 0, 10_000, 50, 0, 0);
         KafkaServerVerticle server = new KafkaServerVerticle(new KafkaEndpoint(
                 List.of(new Listener("SSL", "127.0.0.1", 0)),
                 Map.of("SSL", new Gate(Optional.of(tls), Optional.empty())),
                 apis(),
                 limits,
+                TestNetwork.memory(),
+                TestNetwork.capacity(),
                 BrokerConfig::defaults,
                 PooledByteBufAllocator.DEFAULT,
                 new RequestMeters(List.of()),

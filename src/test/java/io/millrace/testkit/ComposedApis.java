@@ -13,6 +13,7 @@ import io.millrace.api.topic.TopicApis;
 import io.millrace.api.transaction.TransactionApis;
 import io.millrace.common.SystemClock;
 import io.millrace.common.TopicPartition;
+import io.millrace.common.memory.HeapBudget;
 import io.millrace.config.BrokerConfig;
 import io.millrace.security.access.AccessControl;
 import io.millrace.service.AccessService;
@@ -43,6 +44,7 @@ public final class ComposedApis {
                 new DataApis.Services(services, services, services, services, services),
                 metadata,
                 BrokerConfig.defaults(),
+                HeapBudget.ofThisJvm(),
                 new ManualClock(1_000),
                 new Random(2));
         TopicApis.addTo(apis, metadata, metadata.topics(), metadata.configs());

@@ -7,6 +7,8 @@ import io.millrace.api.ApiTable;
 import io.millrace.api.Need;
 import io.millrace.cluster.ClusterView;
 import io.millrace.common.Clock;
+import io.millrace.common.memory.HeapBudget;
+import io.millrace.common.memory.HeapUse;
 import io.millrace.config.BrokerConfig;
 import io.millrace.service.data.FetchService;
 import io.millrace.service.data.OffsetService;
@@ -33,10 +35,11 @@ public final class DataApis {
             Services services,
             ClusterView cluster,
             BrokerConfig config,
+            HeapBudget heap,
             Clock clock,
             RandomGenerator random) {
-        FetchSessionCache sessions =
-                new FetchSessionCache(config.maxIncrementalFetchSessionCacheSlots(), clock, random);
+        FetchSessionCache sessions = new FetchSessionCache(
+                config.maxIncrementalFetchSessionCacheSlots(), heap.account(HeapUse.SESSIONS), clock, random);
         FetchHandler fetch =
                 new FetchHandler(new AllowedFetch(services.fetch(), cluster), sessions, config.fetchMaxBytes());
         apis.add(

@@ -25,9 +25,15 @@ final class FetchSession {
     /** No epoch of a client is negative but for {@link FetchMetadata#FINAL_EPOCH}, which claims nothing. */
     private static final int CLAIMED = Integer.MIN_VALUE;
 
+    private static final int SESSION_BYTES = 384;
+
+    /** A target with its key, read and map entry, and its place in a fetch that waits. */
+    private static final int TARGET_BYTES = 320;
+
     private final boolean usesTopicIds;
     private final Map<FetchTarget.Key, FetchTarget> targets = new LinkedHashMap<>();
     private final AtomicInteger nextEpoch = new AtomicInteger(CLAIMED);
+    private long heapBytes = SESSION_BYTES;
 
     /** Claimed by its maker. */
     FetchSession(boolean usesTopicIds) {
@@ -40,6 +46,11 @@ final class FetchSession {
 
     int size() {
         return targets.size();
+    }
+
+    /** The estimated heap of the session. */
+    long heapBytes() {
+        return heapBytes;
     }
 
     /** Makes the caller the owner if the session is free and waits for this epoch. */
@@ -66,7 +77,10 @@ final class FetchSession {
         }
         for (ForgottenTopic topic : request.forgottenTopicsData()) {
             for (int partition : topic.partitions()) {
-                targets.remove(new FetchTarget.Key(TopicIds.of(topic.topicId()), topic.topic(), partition));
+                if (targets.remove(new FetchTarget.Key(TopicIds.of(topic.topicId()), topic.topic(), partition))
+                        != null) {
+                    heapBytes -= TARGET_BYTES + topic.topic().length();
+                }
             }
         }
     }
@@ -75,6 +89,7 @@ final class FetchSession {
         FetchTarget known = targets.get(key);
         if (known == null) {
             targets.put(key, new FetchTarget(key, partition));
+            heapBytes += TARGET_BYTES + key.topic().length();
         } else {
             known.update(key, partition);
         }

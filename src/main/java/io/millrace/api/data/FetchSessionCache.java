@@ -1,33 +1,30 @@
 package io.millrace.api.data;
 
 import io.millrace.common.Clock;
+import io.millrace.common.memory.HeapAccount;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.random.RandomGenerator;
 import org.apache.kafka.common.requests.FetchMetadata;
 
 /**
- * The fetch sessions of this node, at most so many. A full cache makes room for a new session by Kafka's rule: first for
+ * The fetch sessions of this node, limited in number and by {@code heap.sessions.max.bytes}. A full cache makes room for a new session by Kafka's rule: first for
  * one that was not used for two minutes, then for one with fewer partitions that is at least two minutes old; otherwise
  * the client goes without a session, which costs it longer requests and nothing else.
  *
  * <p>Thread-safe: lookups go to a concurrent map. The lock keeps two event loops from filling the last place at once; it
- * is taken when a session is made, which a client does once.
+ * is taken when a session is made or removed or changes its size, not for every fetch.
  */
 final class FetchSessionCache {
-    /** Sessions may also not hold more partitions than this in total, or a few clients could fill the heap. */
-    static final int MAX_PARTITIONS = 500_000;
-
     private static final long EVICTION_MS = 120_000;
 
     private final int maxSessions;
     private final Clock clock;
     private final RandomGenerator random;
     private final Map<Integer, Cached> sessions = new ConcurrentHashMap<>();
-    private final AtomicLong partitionCount = new AtomicLong();
+    private final HeapAccount heap;
     private final ReentrantLock making = new ReentrantLock();
 
     /** A session in its place. Thread-safe: the times and the size are only hints for eviction. */
@@ -36,18 +33,19 @@ final class FetchSessionCache {
         private final FetchSession session;
         private final long createdMs;
         private volatile long lastUsedMs;
-        private volatile int countedPartitions;
+        private volatile long countedBytes;
 
         Cached(int id, FetchSession session, long nowMs) {
             this.id = id;
             this.session = session;
             this.createdMs = nowMs;
             this.lastUsedMs = nowMs;
-            this.countedPartitions = session.size();
+            this.countedBytes = session.heapBytes();
         }
     }
 
-    FetchSessionCache(int maxSessions, Clock clock, RandomGenerator random) {
+    FetchSessionCache(int maxSessions, HeapAccount heap, Clock clock, RandomGenerator random) {
+        this.heap = heap;
         this.maxSessions = maxSessions;
         this.clock = clock;
         this.random = random;
@@ -62,9 +60,14 @@ final class FetchSessionCache {
     }
 
     void remove(int id) {
-        Cached removed = sessions.remove(id);
-        if (removed != null) {
-            partitionCount.addAndGet(-removed.countedPartitions);
+        making.lock();
+        try {
+            Cached removed = sessions.remove(id);
+            if (removed != null) {
+                heap.add(-removed.countedBytes);
+            }
+        } finally {
+            making.unlock();
         }
     }
 
@@ -75,13 +78,23 @@ final class FetchSessionCache {
             return;
         }
         cached.lastUsedMs = clock.monotonicMs();
-        int size = cached.session.size();
-        int change = size - cached.countedPartitions;
-        if (change != 0) {
-            cached.countedPartitions = size;
-            if (partitionCount.addAndGet(change) > MAX_PARTITIONS && change > 0) {
-                remove(id);
+        if (cached.session.heapBytes() != cached.countedBytes) {
+            resize(cached);
+        }
+    }
+
+    private void resize(Cached cached) {
+        making.lock();
+        try {
+            long changeBytes = cached.session.heapBytes() - cached.countedBytes;
+            if (!heap.admits(changeBytes)) {
+                remove(cached.id);
+            } else if (sessions.containsKey(cached.id)) {
+                cached.countedBytes = cached.session.heapBytes();
+                heap.add(changeBytes);
             }
+        } finally {
+            making.unlock();
         }
     }
 
@@ -90,12 +103,12 @@ final class FetchSessionCache {
         making.lock();
         try {
             long nowMs = clock.monotonicMs();
-            if (partitionCount.get() + session.size() > MAX_PARTITIONS || !makeRoom(session.size(), nowMs)) {
+            if (!makeRoom(session.heapBytes(), nowMs)) {
                 return FetchMetadata.INVALID_SESSION_ID;
             }
             int id = newId();
             sessions.put(id, new Cached(id, session, nowMs));
-            partitionCount.addAndGet(session.size());
+            heap.add(session.heapBytes());
             return id;
         } finally {
             making.unlock();
@@ -110,13 +123,20 @@ final class FetchSessionCache {
         return id;
     }
 
-    private boolean makeRoom(int size, long nowMs) {
-        if (sessions.size() < maxSessions) {
-            return true;
+    private boolean makeRoom(long bytes, long nowMs) {
+        if (bytes > heap.limitBytes()) {
+            return false;
         }
-        Optional<Cached> victim = stale(nowMs).or(() -> smaller(size, nowMs));
-        victim.ifPresent(cached -> remove(cached.id));
-        return victim.isPresent();
+        while (sessions.size() >= maxSessions || !heap.admits(bytes)) {
+            // A session in use gives up only its slot: for heap, one large session could evict hundreds.
+            Optional<Cached> victim =
+                    stale(nowMs).or(() -> heap.admits(bytes) ? smaller(bytes, nowMs) : Optional.empty());
+            if (victim.isEmpty()) {
+                return false;
+            }
+            remove(victim.get().id);
+        }
+        return true;
     }
 
     private Optional<Cached> stale(long nowMs) {
@@ -125,9 +145,9 @@ final class FetchSessionCache {
                 .min((a, b) -> Long.compare(a.lastUsedMs, b.lastUsedMs));
     }
 
-    private Optional<Cached> smaller(int size, long nowMs) {
+    private Optional<Cached> smaller(long bytes, long nowMs) {
         return sessions.values().stream()
-                .filter(cached -> nowMs - cached.createdMs > EVICTION_MS && cached.countedPartitions < size)
-                .min((a, b) -> Integer.compare(a.countedPartitions, b.countedPartitions));
+                .filter(cached -> nowMs - cached.createdMs > EVICTION_MS && cached.countedBytes < bytes)
+                .min((a, b) -> Long.compare(a.countedBytes, b.countedBytes));
     }
 }

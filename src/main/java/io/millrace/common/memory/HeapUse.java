@@ -14,8 +14,8 @@ public enum HeapUse {
     SHARES("share group state", 10),
     SCHEMAS("schemas", 15),
     CONNECTIONS("connections", 25),
-    SESSIONS("fetch sessions", 8),
-    HTTP("HTTP consumers and streams", 8),
+    SESSIONS("fetch sessions", 12),
+    HTTP("HTTP consumers and streams", 15),
     METADATA("ACLs, users, quotas and configs", 15);
 
     private final String description;

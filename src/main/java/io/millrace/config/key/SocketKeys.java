@@ -28,9 +28,9 @@ final class SocketKeys {
                 broker(
                         "socket.listen.backlog.size",
                         INT,
-                        "50",
+                        "4096",
                         atLeast(1),
-                        "Connections that may wait to be accepted."),
+                        "Connections that may wait to be accepted. Linux limits it to net.core.somaxconn. Kafka's default is 50."),
                 broker(
                         "queued.max.request.bytes.per.connection",
                         INT,
@@ -43,8 +43,23 @@ final class SocketKeys {
                         LONG,
                         "-1",
                         any(),
-                        "Bytes of unanswered requests of all connections above which reading pauses; -1: a quarter "
-                                + "of the direct memory."),
+                        "Memory for the produce requests of all connections. A connection is not read until its next request"
+                                + " fits. Requests of up to 64 KB have a quarter more. A request above twice this size is"
+                                + " rejected. -1: a quarter of the direct memory."),
+                broker(
+                        "queued.max.request.spool.bytes",
+                        LONG,
+                        "2147483648",
+                        atLeast(0),
+                        "Disk space in the first log directory for requests that arrive slowly while other clients wait for"
+                                + " memory. Beyond it the connection of such a request is closed."),
+                broker(
+                        "queued.max.response.bytes",
+                        LONG,
+                        "-1",
+                        any(),
+                        "Memory for the responses that clients have not read yet. As it fills, fetch responses get smaller"
+                                + " and large responses wait. -1: an eighth of the direct memory."),
                 broker("max.connections", INT, INT_MAX, atLeast(0), "Connections that are open at once.")
                         .dynamic(),
                 broker("max.connections.per.ip", INT, INT_MAX, atLeast(0), "Connections open at once from one address.")

@@ -104,7 +104,9 @@ public final class ConsumerHub {
         this.notes = new ConsumerNotes(
                 ports.nodes(),
                 new UUID(random.nextLong(), random.nextLong()).toString(),
-                NOTES_OF_CONSUMER * Math.max(1, maxConsumers));
+                NOTES_OF_CONSUMER * Math.max(1, maxConsumers),
+                memory.state(),
+                this::isLive);
         this.idleTimeoutMs = idleTimeoutMs;
         this.shares = new ShareHub(
                 groups, cluster, ports.shares(), schemas, memory, ports.shareSessionMs(), this::clock, notes);
@@ -194,8 +196,20 @@ public final class ConsumerHub {
         return shares.create(groupId, settings, memberId, nowMs());
     }
 
+    /** Rejects a request that creates a consumer or gives it topics, unless there is heap for that. */
+    void requireHeap(ApiRequest request, String action) {
+        int jsonBytes = request.body().length() + request.pathParameter("group").length();
+        if (!notes.makeSpace(ConsumerNotes.heapBytes(jsonBytes))) {
+            throw new RequestRefused(ProblemCode.OUT_OF_MEMORY, memory.state().reject(action));
+        }
+    }
+
+    private boolean isLive(String groupId, String name) {
+        return consumers.containsKey(new Key(groupId, name)) || shares.has(groupId, name);
+    }
+
     private void requireFree(String groupId, String name) {
-        if (consumers.containsKey(new Key(groupId, name)) || shares.has(groupId, name)) {
+        if (isLive(groupId, name)) {
             throw new RequestRefused(
                     ProblemCode.CONSUMER_EXISTS,
                     "There is a consumer '" + name + "' in group '" + groupId + "' already. Delete it, or use it.");

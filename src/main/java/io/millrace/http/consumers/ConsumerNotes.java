@@ -1,5 +1,6 @@
 package io.millrace.http.consumers;
 
+import io.millrace.common.memory.HeapAccount;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.cluster.EveryNode;
@@ -9,16 +10,18 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 
 /**
  * What every node remembers of the consumers of all nodes: as whom they are members, what their clients wanted, what they read. When
  * the coordinator of a group moves, or its node is gone, the next node makes them anew from that, and they go on where the group is. A node
  * that has just started asks the others for all that they remember.
  *
- * <p>Owned by the hub's context. Bounded: the notes that were written the longest ago are forgotten first.
+ * <p>Owned by the hub's context. Bounded in number and by {@code heap.http.max.bytes}: the notes that were written the longest ago are forgotten first.
  */
 final class ConsumerNotes implements ShareHub.Notes {
     private static final String HANDLER = "consumer-note";
@@ -30,23 +33,46 @@ final class ConsumerNotes implements ShareHub.Notes {
     /** How often a note was written: of two, the later is true. */
     private static final String TURN = "turn";
 
+    private static final int CONSUMER_BYTES = 2 << 10;
+    private static final int HEAP_PER_JSON_BYTE = 12;
+
     private final EveryNode nodes;
     /** Tells the notes of this node from those of others. */
     private final String writer;
 
-    private final Map<String, JsonObject> notes;
+    private final int maxNotes;
+    private final HeapAccount heap;
+    private final BiPredicate<String, String> isLive;
+    private final Map<String, Kept> notes = new LinkedHashMap<>();
 
-    ConsumerNotes(EveryNode nodes, String writer, int maxNotes) {
+    /** A note, with the heap that it and its consumer are counted for. */
+    private record Kept(JsonObject note, long heapBytes) {}
+
+    /** @param isLive whether this node runs the consumer of a group and name; its note is never forgotten */
+    ConsumerNotes(EveryNode nodes, String writer, int maxNotes, HeapAccount heap, BiPredicate<String, String> isLive) {
         this.writer = writer;
         this.nodes = nodes;
-        this.notes = new LinkedHashMap<>() {
-            private static final long serialVersionUID = 1L;
+        this.maxNotes = maxNotes;
+        this.heap = heap;
+        this.isLive = isLive;
+    }
 
-            @Override
-            protected boolean removeEldestEntry(Map.Entry<String, JsonObject> eldest) {
-                return size() > maxNotes;
+    /** The estimated heap of a consumer whose settings and subscription take this many bytes as JSON. */
+    static long heapBytes(int jsonBytes) {
+        return CONSUMER_BYTES + (long) HEAP_PER_JSON_BYTE * jsonBytes;
+    }
+
+    /** Forgets the oldest notes of consumers that do not run here until the bytes fit. Returns whether they do. */
+    boolean makeSpace(long bytes) {
+        Iterator<Kept> oldest = notes.values().iterator();
+        while ((notes.size() > maxNotes || !heap.admits(bytes)) && oldest.hasNext()) {
+            Kept kept = oldest.next();
+            if (!isLive.test(kept.note().getString("group"), kept.note().getString("name"))) {
+                oldest.remove();
+                heap.add(-kept.heapBytes());
             }
-        };
+        }
+        return heap.admits(bytes);
     }
 
     /** Takes the notes of other nodes from now on. */
@@ -78,9 +104,9 @@ final class ConsumerNotes implements ShareHub.Notes {
 
     private JsonArray part(int part) {
         JsonArray found = new JsonArray();
-        notes.forEach((key, note) -> {
+        notes.forEach((key, kept) -> {
             if (Math.floorMod(key.hashCode(), PARTS) == part) {
-                found.add(note);
+                found.add(kept.note());
             }
         });
         return found;
@@ -118,9 +144,17 @@ final class ConsumerNotes implements ShareHub.Notes {
 
     private void take(JsonObject note) {
         String key = key(note.getString("group"), note.getString("name"));
-        notes.remove(key); // So that it comes last again.
-        if (!note.getBoolean("closed", false)) {
-            notes.put(key, note);
+        Kept earlier = notes.remove(key); // So that it comes last again.
+        if (earlier != null) {
+            heap.add(-earlier.heapBytes());
+        }
+        if (note.getBoolean("closed", false)) {
+            return;
+        }
+        long bytes = heapBytes(note.encode().length());
+        if (makeSpace(bytes) || writer.equals(note.getString("writer"))) {
+            notes.put(key, new Kept(note, bytes));
+            heap.add(bytes);
         }
     }
 
@@ -147,6 +181,6 @@ final class ConsumerNotes implements ShareHub.Notes {
 
     @Override
     public Optional<JsonObject> find(String groupId, String name) {
-        return Optional.ofNullable(notes.get(key(groupId, name)));
+        return Optional.ofNullable(notes.get(key(groupId, name))).map(Kept::note);
     }
 }

@@ -85,7 +85,7 @@ public final class ConsumerResource {
                 .post(
                         INSTANCE + "/subscription",
                         onGroup(READ),
-                        owned("consumer-subscribe", this::subscribe, hub.shares()::subscribe))
+                        owned("consumer-subscribe", this::subscribe, this::subscribeShared))
                 .takes(object().with("topics", listOf(text())).with("topic_pattern", text()))
                 .as("subscribe")
                 .get(
@@ -180,6 +180,7 @@ public final class ConsumerResource {
     }
 
     private Future<ApiReply> create(ApiRequest request) {
+        hub.requireHeap(request, "create a consumer");
         String base = BaseUri.of(request);
         String group = request.pathParameter("group");
         JsonObject wanted = request.json().whole();
@@ -193,8 +194,14 @@ public final class ConsumerResource {
         return hub.remove(hub.find(request)).map(done -> ApiReply.noContent());
     }
 
+    private Future<ApiReply> subscribeShared(ApiRequest request, long nowMs) {
+        hub.requireHeap(request, "subscribe a consumer");
+        return hub.shares().subscribe(request, nowMs);
+    }
+
     /** As with Kafka's consumers, a subscription to no topics takes back the one before. */
     private Future<ApiReply> subscribe(ApiRequest request) {
+        hub.requireHeap(request, "subscribe a consumer");
         Consumer consumer = hub.find(request);
         JsonFields body = request.json();
         boolean listed = body.isGiven("topics");
@@ -251,6 +258,7 @@ public final class ConsumerResource {
     }
 
     private Future<ApiReply> assign(ApiRequest request) {
+        hub.requireHeap(request, "assign partitions to a consumer");
         Consumer consumer = hub.find(request);
         JsonFields body = request.json();
         Set<TopicPartition> partitions = Set.copyOf(PartitionFields.names(body, request.rights()));

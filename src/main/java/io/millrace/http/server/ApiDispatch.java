@@ -168,8 +168,8 @@ final class ApiDispatch {
         reading.read()
                 .compose(body -> call(context, route, dialect, body, delivery))
                 .otherwise(failure -> replyTo(failure, request, dialect))
-                .onSuccess(reply -> writeCounted(context.response(), reply)
-                        .onComplete(written -> delivery.end(written.succeeded() && reply.status() < REFUSED)))
+                .onSuccess(reply -> write(context.response(), route, dialect, reply)
+                        .onComplete(sent -> delivery.end(sent.succeeded() && sent.result() < REFUSED)))
                 .onComplete(done -> reading.release());
     }
 
@@ -208,6 +208,28 @@ final class ApiDispatch {
                         ProblemCode.INTERNAL,
                         "The node failed on " + request.method() + " " + request.path() + ": its log says why.")
                 .toReply(dialect);
+    }
+
+    /**
+     * Writes a reply, or 503 in place of a large one if slow clients hold the memory for responses. The reply to a change is
+     * always written.
+     *
+     * @return the status that was sent
+     */
+    private Future<Integer> write(HttpServerResponse response, Route route, Dialect dialect, ApiReply reply) {
+        int sizeBytes = reply.body().length();
+        if (sizeBytes <= HttpMemory.SMALL_BYTES || (route.changes() && !route.asks())) {
+            return writeCounted(response, reply).map(reply.status());
+        }
+        if (memory.takeForResponse(sizeBytes)) {
+            return Replies.write(response, reply)
+                    .onComplete(written -> memory.giveBackOutput(sizeBytes))
+                    .map(reply.status());
+        }
+        Problem full = new Problem(
+                ProblemCode.OUT_OF_MEMORY,
+                "Responses that clients have not read yet hold a third of http.max.buffered.bytes. Try again shortly.");
+        return writeCounted(response, full.toReply(dialect)).map(full.code().status());
     }
 
     /** What a client is slow to take counts as memory until it has it, or is gone. */

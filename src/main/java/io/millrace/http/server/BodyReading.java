@@ -8,6 +8,8 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * One body on its way into memory: bounded in bytes, in its share of the node's memory, and in time. Owned by the event loop of
@@ -15,14 +17,18 @@ import io.vertx.core.http.HttpServerRequest;
  */
 final class BodyReading {
     private static final long PATIENCE_MS = 30_000;
+    private static final int MIN_CHUNK_BYTES = 1 << 10;
 
     private final Vertx vertx;
     private final HttpServerRequest request;
     private final HttpMemory memory;
     private final int maxBytes;
     private final Promise<Buffer> read = Promise.promise();
-    private final Buffer body = Buffer.buffer();
-    private long takenBytes;
+
+    /** Joined at the end: a buffer that grows would take up to twice what is counted. */
+    private final List<Buffer> chunks = new ArrayList<>();
+
+    private int takenBytes;
 
     BodyReading(Vertx vertx, HttpServerRequest request, HttpMemory memory, int maxBytes) {
         this.vertx = vertx;
@@ -40,7 +46,7 @@ final class BodyReading {
         request.exceptionHandler(broken -> refuse(
                         ProblemCode.BAD_REQUEST,
                         "The body broke off or is not framed as HTTP says: " + broken.getMessage()))
-                .endHandler(end -> read.tryComplete(body))
+                .endHandler(end -> read.tryComplete(join()))
                 .handler(this::append);
         return read.future().onComplete(done -> vertx.cancelTimer(timer));
     }
@@ -49,20 +55,40 @@ final class BodyReading {
         if (read.future().isComplete()) {
             return; // Refused already: the rest is thrown away.
         }
-        if (body.length() + chunk.length() > maxBytes) {
+        if (takenBytes + chunk.length() > maxBytes) {
             refuse(
                     ProblemCode.BODY_TOO_LARGE,
                     "The body is larger than http.max.body.bytes (" + maxBytes
                             + "). Send it in parts, or as lines of JSON.");
-        } else if (memory.take(chunk.length())) {
+        } else if (takenBytes + chunk.length() <= HttpMemory.SMALL_BYTES
+                ? memory.takeSmall(chunk.length())
+                : memory.take(chunk.length())) {
             takenBytes += chunk.length();
-            body.appendBuffer(chunk);
+            keep(chunk);
         } else {
             refuse(ProblemCode.OUT_OF_MEMORY, "Requests hold http.max.buffered.bytes together. Try again shortly.");
         }
     }
 
+    /** Tiny chunks are merged, because each would cost more in objects than in bytes. */
+    private void keep(Buffer chunk) {
+        Buffer last = chunks.isEmpty() ? null : chunks.get(chunks.size() - 1);
+        if (last != null && last.length() < MIN_CHUNK_BYTES) {
+            last.appendBuffer(chunk);
+        } else {
+            chunks.add(chunk.length() < MIN_CHUNK_BYTES ? Buffer.buffer().appendBuffer(chunk) : chunk);
+        }
+    }
+
+    private Buffer join() {
+        Buffer body = Buffer.buffer(chunks.stream().mapToInt(Buffer::length).sum());
+        chunks.forEach(body::appendBuffer);
+        chunks.clear();
+        return body;
+    }
+
     private void refuse(ProblemCode code, String detail) {
+        chunks.clear();
         read.tryFail(new RequestRefused(code, detail));
     }
 

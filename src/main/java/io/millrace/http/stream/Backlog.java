@@ -3,35 +3,41 @@ package io.millrace.http.stream;
 import io.millrace.http.HttpMemory;
 
 /**
- * What a stream has read and its client has not taken yet, as a part of what HTTP holds in memory; a stream that waits for records
- * has none. Owned by the event loop of its connection.
+ * What a stream has written and its client has not read yet, as a part of {@link HttpMemory}. A stream that waits for records has
+ * none. Confined to the event loop of its connection.
  */
 final class Backlog {
+    /** Always allowed, so that every stream makes progress however many others are slow. */
+    static final int FREE_BYTES = 4 << 10;
+
     private final HttpMemory memory;
     private long bytes;
+    private long countedBytes;
 
     Backlog(HttpMemory memory) {
         this.memory = memory;
     }
 
-    /** Makes room for records that are about to be read; false when there is none. */
+    /** Counts bytes that are about to be written. Returns false if there is no memory for them. */
     boolean take(long wantedBytes) {
-        if (!memory.take(wantedBytes)) {
-            return false;
+        if (bytes + wantedBytes > FREE_BYTES) {
+            if (!memory.takeForStream(wantedBytes)) {
+                return false;
+            }
+            countedBytes += wantedBytes;
         }
         bytes += wantedBytes;
         return true;
     }
 
-    /** Counts records that are there already. */
-    void hold(long readBytes) {
-        memory.hold(readBytes);
-        bytes += readBytes;
+    long bytes() {
+        return bytes;
     }
 
-    /** Says that the client has taken everything, or is gone. */
+    /** The client has read everything, or is gone. */
     void clear() {
-        memory.giveBack(bytes);
+        memory.giveBackOutput(countedBytes);
         bytes = 0;
+        countedBytes = 0;
     }
 }

@@ -218,7 +218,11 @@ final class GroupStream {
             sink.keepAlive();
             return Future.succeededFuture();
         }
-        backlog.hold(found.length());
+        if (!backlog.take(found.length())) {
+            // Nothing of it is committed, so the group reads it again.
+            return Future.failedFuture(
+                    new RequestRefused(ProblemCode.RETRIABLE, "Slow streams hold a fifth of http.max.buffered.bytes."));
+        }
         Future<Void> sent = Future.succeededFuture();
         for (Buffer record : records) {
             JsonObject place = record.toJsonObject();

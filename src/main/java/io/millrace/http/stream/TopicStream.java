@@ -19,11 +19,15 @@ import io.millrace.http.records.RecordWriter;
 import io.millrace.service.data.FetchCommand;
 import io.millrace.service.data.FetchCommand.PartitionRead;
 import io.millrace.service.data.FetchIsolation;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * One client that follows a topic: read, send, wait until the client has taken it, read again.
@@ -32,6 +36,12 @@ import java.util.Map;
  */
 final class TopicStream {
     private static final int READ_BYTES = 256 << 10;
+    /** Decompressed and with their IDs, the events of one read can be a thousand times its size. */
+    private static final int MAX_BACKLOG_BYTES = 1 << 20;
+
+    /** The framing of an event, and its entry in the socket's queue. */
+    private static final int EVENT_BYTES = 192;
+
     private static final int WAIT_MS = 10_000;
     private static final long PAUSE_MS = 500;
 
@@ -43,6 +53,20 @@ final class TopicStream {
     private final RecordReading records;
     private final Map<Integer, Long> positions = new LinkedHashMap<>();
     private final Backlog backlog;
+    private final HttpMemory memory;
+
+    /** Completes when the socket has taken the last event. */
+    private Future<Void> written = Future.succeededFuture();
+
+    /** The current read stopped before its last record, for lack of memory. */
+    private boolean stopped;
+
+    /** The size of the event at which it stopped. */
+    private long missingBytes;
+
+    /** Which partition is read first. It moves on when a read stops, so that one partition cannot starve the others. */
+    private int firstRead;
+
     private boolean reading;
     private boolean ended;
 
@@ -56,6 +80,7 @@ final class TopicStream {
             HttpMemory memory) {
         this.records = records;
         this.backlog = new Backlog(memory);
+        this.memory = memory;
         this.vertx = vertx;
         this.topic = topic;
         this.reads = reads;
@@ -81,13 +106,28 @@ final class TopicStream {
         if (ended || reading || sink.isFull()) {
             return;
         }
-        backlog.clear();
         reading = true;
+        written.onComplete(ignored -> await());
+    }
+
+    private void await() {
+        backlog.clear();
+        if (ended) {
+            return;
+        }
+        if (missingBytes > 0 && !backlog.take(missingBytes)) { // Reading the batch again would be in vain.
+            vertx.setTimer(PAUSE_MS, again -> await());
+            return;
+        }
+        backlog.clear();
+        missingBytes = 0;
+        int readBytes = memory.isLowForStreams() ? Backlog.FREE_BYTES : READ_BYTES;
         List<PartitionRead> wanted = positions.entrySet().stream()
                 .map(entry -> new PartitionRead(
-                        topic.id(), topic.name(), entry.getKey(), entry.getValue(), READ_BYTES, -1, -1))
-                .toList();
-        FetchCommand command = new FetchCommand(FetchIsolation.HIGH_WATERMARK, 1, READ_BYTES, WAIT_MS, wanted);
+                        topic.id(), topic.name(), entry.getKey(), entry.getValue(), readBytes, -1, -1))
+                .collect(Collectors.toCollection(ArrayList::new));
+        Collections.rotate(wanted, -firstRead);
+        FetchCommand command = new FetchCommand(FetchIsolation.HIGH_WATERMARK, 1, readBytes, WAIT_MS, wanted);
         reads.await(command).onSuccess(bytes -> read(command, bytes)).onFailure(failure -> failUnexpectedly());
     }
 
@@ -95,12 +135,13 @@ final class TopicStream {
         if (ended) {
             return;
         }
-        if (!backlog.take(foundBytes)) {
+        if (!memory.take(foundBytes)) {
             reading = false;
             vertx.setTimer(PAUSE_MS, again -> read()); // Others hold the memory for a moment.
             return;
         }
         reads.read(command)
+                .onComplete(done -> memory.giveBack(foundBytes))
                 .onSuccess(outcomes -> {
                     reading = false;
                     take(command.reads(), outcomes);
@@ -118,8 +159,9 @@ final class TopicStream {
         }
         boolean sent = false;
         boolean refused = false;
+        stopped = false;
         try {
-            for (int index = 0; index < wanted.size(); index++) {
+            for (int index = 0; index < wanted.size() && !stopped; index++) {
                 if (outcomes.get(index) instanceof Outcome.Done<ReadPartition> done) {
                     sent |= send(wanted.get(index), done.value());
                 } else {
@@ -134,11 +176,11 @@ final class TopicStream {
             records.fetch(needed).onComplete(fetched -> read());
             return;
         }
-        if (!sent && !refused) {
+        if (!sent && !refused && !stopped) {
             sink.keepAlive();
         }
-        if (refused && !ended) {
-            vertx.setTimer(PAUSE_MS, again -> read()); // A leader is being elected: it is asked again.
+        if ((refused || (stopped && !sent)) && !ended) {
+            vertx.setTimer(PAUSE_MS, again -> read()); // A leader is being elected, or other streams hold the memory.
         } else {
             read();
         }
@@ -148,15 +190,24 @@ final class TopicStream {
         BatchUnpacking unpacking = new BatchUnpacking(topic.name(), read.partition(), read.offset(), found);
         unpacking.forEach(this::send);
         boolean moved = unpacking.nextOffset() != read.offset();
+        if (stopped) {
+            firstRead = (firstRead + 1) % positions.size();
+        }
         positions.put(read.partition(), unpacking.nextOffset());
         return moved;
     }
 
     private boolean send(OutgoingRecord record) {
         Buffer text = writer.write(records.read(record));
-        positions.put(record.partition(), record.offset() + 1);
-        backlog.hold(text.length());
-        sink.send(StreamStart.write(positions), text);
+        positions.put(record.partition(), record.offset() + 1); // The caller corrects it if the record is not sent.
+        String id = StreamStart.write(positions);
+        long eventBytes = (long) text.length() + id.length() + EVENT_BYTES;
+        stopped = backlog.bytes() > MAX_BACKLOG_BYTES || !backlog.take(eventBytes);
+        if (stopped) {
+            missingBytes = eventBytes;
+            return false;
+        }
+        written = sink.send(id, text);
         return true;
     }
 

@@ -40,8 +40,11 @@ import org.slf4j.LoggerFactory;
 public final class TopicStreamResource {
     private static final Logger log = LoggerFactory.getLogger(TopicStreamResource.class);
 
-    /** What a stream costs that waits for records: its connection and its places. */
-    private static final int IDLE_BYTES = 16 << 10;
+    /** The heap of a stream that waits for records, without its connection and its partitions. */
+    private static final int STREAM_BYTES = 8 << 10;
+
+    /** The position, the read and the parked fetch of one partition. */
+    private static final int PARTITION_BYTES = 256;
 
     private final Vertx vertx;
     private final ClusterView cluster;
@@ -96,11 +99,17 @@ public final class TopicStreamResource {
         String format = context.queryParams().get("format");
         EmbeddedFormat embedded = format == null ? EmbeddedFormat.TEXT : EmbeddedFormat.named(format);
         Optional<String> group = group(context.queryParams()::get);
+        int partitions = group.isEmpty() && !context.queryParams().contains("partition")
+                ? topic.partitions().size()
+                : 1;
+        long heapBytes = STREAM_BYTES
+                + (long) PARTITION_BYTES * partitions
+                + context.request().uri().length();
         Consumer<StreamSink> follow;
         if (group.isEmpty()) {
             StreamStart start =
                     StreamStart.of(context.queryParams(), context.request().getHeader("Last-Event-ID"), topic);
-            follow = sink -> follow(topic, start, sink, new RecordReading(seen, embedded), embedded);
+            follow = sink -> follow(topic, start, sink, new RecordReading(seen, embedded), embedded, heapBytes);
         } else {
             String from = beginning(context.queryParams());
             follow = sink -> share(
@@ -113,9 +122,13 @@ public final class TopicStreamResource {
                             embedded,
                             from,
                             memory),
-                    sink);
+                    sink,
+                    heapBytes);
         }
-        memory.requireTaken(IDLE_BYTES);
+        if (!memory.state().admits(heapBytes)) {
+            throw new RequestRefused(ProblemCode.OUT_OF_MEMORY, memory.state().reject("open a stream"));
+        }
+        memory.state().add(heapBytes);
         if ("websocket".equalsIgnoreCase(context.request().getHeader("Upgrade"))) {
             context.request()
                     .toWebSocket()
@@ -124,7 +137,7 @@ public final class TopicStreamResource {
                         context.put(StreamRoute.SOCKET, end);
                         follow.accept(new WebSocketSink(socket, end));
                     })
-                    .onFailure(failure -> memory.giveBack(IDLE_BYTES));
+                    .onFailure(failure -> memory.state().add(-heapBytes));
         } else {
             follow.accept(new EventSink(context.response()));
         }
@@ -147,21 +160,26 @@ public final class TopicStreamResource {
         return from == null ? "latest" : from;
     }
 
-    private void share(GroupStream stream, StreamSink sink) {
+    private void share(GroupStream stream, StreamSink sink, long heapBytes) {
         sink.onEnd(() -> {
             if (stream.end()) {
-                memory.giveBack(IDLE_BYTES);
+                memory.state().add(-heapBytes);
             }
         });
         stream.begin();
     }
 
     private void follow(
-            TopicRegistration topic, StreamStart start, StreamSink sink, RecordReading reading, EmbeddedFormat format) {
+            TopicRegistration topic,
+            StreamStart start,
+            StreamSink sink,
+            RecordReading reading,
+            EmbeddedFormat format,
+            long heapBytes) {
         TopicStream stream = new TopicStream(vertx, topic, reads, sink, format, reading, memory);
         sink.onEnd(() -> {
             if (stream.end()) {
-                memory.giveBack(IDLE_BYTES);
+                memory.state().add(-heapBytes);
             }
         });
         start.positions(topic, offsets).onSuccess(stream::begin).onFailure(failure -> {

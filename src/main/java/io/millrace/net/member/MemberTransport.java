@@ -2,6 +2,7 @@ package io.millrace.net.member;
 
 import io.millrace.net.GuardedTransport;
 import io.millrace.net.HttpsDoor;
+import io.millrace.net.memory.ConnectionCapacity;
 import io.millrace.security.tls.SocketUse;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.bootstrap.ServerBootstrap;
@@ -24,7 +25,8 @@ public final class MemberTransport extends GuardedTransport {
 
     private final MemberSockets sockets;
 
-    public MemberTransport(MemberSockets sockets) {
+    public MemberTransport(MemberSockets sockets, ConnectionCapacity capacity) {
+        super(capacity);
         this.sockets = sockets;
     }
 

@@ -6,6 +6,9 @@ import io.millrace.api.RequestContext;
 import io.millrace.api.TopicIds;
 import io.millrace.cluster.MetadataChange;
 import io.millrace.cluster.TopicRegistration;
+import io.millrace.common.memory.HeapAccount;
+import io.millrace.common.memory.HeapBudget;
+import io.millrace.common.memory.HeapUse;
 import io.millrace.config.BrokerConfig;
 import io.millrace.protocol.ResponseEncoder;
 import io.millrace.testkit.FakeDataServices;
@@ -33,7 +36,9 @@ class FetchHandlerTest {
 
     private final ManualClock clock = new ManualClock(1_000);
     private final FakeDataServices services = new FakeDataServices();
-    private final FetchSessionCache sessions = new FetchSessionCache(MAX_SESSIONS, clock, new Random(1));
+    private final HeapAccount heap =
+            new HeapBudget(256 << 20, Map.of(HeapUse.SESSIONS, 50_000L)).account(HeapUse.SESSIONS);
+    private final FetchSessionCache sessions = new FetchSessionCache(MAX_SESSIONS, heap, clock, new Random(1));
     private final FakeMetadata metadata = new FakeMetadata(BrokerConfig.defaults());
     private final FetchHandler handler = new FetchHandler(new AllowedFetch(services, metadata), sessions, 1 << 20);
 
@@ -52,6 +57,21 @@ class FetchHandlerTest {
         assertThat(answer.sessionId()).isPositive();
         assertThat(partitions(answer)).containsExactly("t-0", "t-1");
         assertThat(sessions.size()).isEqualTo(1);
+    }
+
+    @Test
+    void aSessionThatDoesNotFitTheHeapReplacesOnlyAnUnusedOne() {
+        String longName = "x".repeat(30_000);
+        assertThat(fetch(12, request(0, 0, longName, 0)).sessionId()).isPositive();
+        assertThat(fetch(12, request(0, 0, longName, 1)).sessionId()).isZero();
+
+        clock.advanceMs(120_001);
+        int id = fetch(12, request(0, 0, longName, 1)).sessionId();
+
+        assertThat(id).isPositive();
+        assertThat(sessions.size()).isOne();
+        fetch(12, request(id, 1, longName, 2)); // It outgrows the limit.
+        assertThat(heap.usedBytes()).isZero();
     }
 
     @Test

@@ -12,6 +12,8 @@ import io.millrace.cluster.MetadataChange.BrokerRegistered;
 import io.millrace.common.Outcome;
 import io.millrace.common.Refusal;
 import io.millrace.common.SystemClock;
+import io.millrace.common.memory.HeapBudget;
+import io.millrace.common.memory.HeapUse;
 import io.millrace.coordinator.group.command.GroupCommand;
 import io.millrace.coordinator.group.command.ListGroups;
 import io.millrace.http.ApiReply;
@@ -98,6 +100,9 @@ class ConsumerHubTest {
         }
     }
 
+    private final HttpMemory memory =
+            new HttpMemory(1 << 20, new HeapBudget(256 << 20, Map.of(HeapUse.HTTP, 1L << 20)));
+
     @AfterEach
     void close() {
         vertx.close().await();
@@ -121,7 +126,7 @@ class ConsumerHubTest {
                 new RoutedOffsets(data, cluster, peers, nodeId),
                 new EveryNode(forwarded, cluster, 60_000),
                 new NoSchemas(),
-                new HttpMemory(1 << 20),
+                memory,
                 new RoutedShares(new NobodyShares(), cluster, peers, nodeId),
                 group -> 45_000);
         return new ConsumerHub(ports, 10, 60_000);
@@ -137,6 +142,21 @@ class ConsumerHubTest {
             consumer.membership.subscribe(List.of("orders"), Optional.empty());
         }
         return Future.succeededFuture(ApiReply.noContent());
+    }
+
+    @Test
+    void consumersCountAgainstTheHeapUntilTheyAreRemoved() {
+        ConsumerHub hub = hub(1);
+        String group = "g".repeat(50_000);
+        ApiRequest request =
+                new ApiRequest(HttpMethod.POST, "/", Map.of("group", group), Map.of(), Map.of(), Buffer.buffer());
+        Consumer first = hub.create(group, new JsonObject());
+
+        assertThatThrownBy(() -> hub.requireHeap(request, "create a consumer"))
+                .hasMessageContaining("heap.http.max.bytes");
+
+        hub.remove(first);
+        assertThat(memory.state().usedBytes()).isZero();
     }
 
     @Test

@@ -181,6 +181,8 @@ class HttpVerticleTest {
     void refusesBodiesWhileTheMemoryIsTaken() {
         open();
         memory.take(10 * MAX_BODY_BYTES);
+        assertThat(http.post("/things", "{\"name\":\"small\"}").status()).isLessThan(300);
+        memory.hold(10 * MAX_BODY_BYTES / 8); // The headroom of small bodies.
 
         Answer answer = http.post("/things", "{\"name\":\"fits\"}");
 
