@@ -10,7 +10,7 @@ final class RequestCost {
     static final int MIN_BYTES = 4 << 10;
 
     /** Heap for each byte of a request that consists of small fields. */
-    private static final int DECODED_FACTOR = 8;
+    private static final int DECODED_FACTOR = 12;
 
     /** The same for a request that is mostly opaque bytes, such as JoinGroup. */
     private static final int OPAQUE_FACTOR = 2;

@@ -35,7 +35,7 @@ final class ResponseAdmission {
     private static final long MAX_TURN_MS = 1_000;
 
     /** A fetch response without records is at most the cost of its request divided by this. */
-    private static final int FETCH_HEADER_DIVISOR = 4;
+    private static final int FETCH_HEADER_DIVISOR = 6;
 
     /** Queries whose responses are built on another thread, where they could pile up faster than they are encoded. */
     private static final Set<ApiKeys> ASYNC_QUERIES = EnumSet.of(

@@ -33,7 +33,7 @@ final class ConsumerNotes implements ShareHub.Notes {
     /** How often a note was written: of two, the later is true. */
     private static final String TURN = "turn";
 
-    private static final int CONSUMER_BYTES = 2 << 10;
+    private static final int CONSUMER_BYTES = 6 << 10;
     private static final int HEAP_PER_JSON_BYTE = 12;
 
     private final EveryNode nodes;
