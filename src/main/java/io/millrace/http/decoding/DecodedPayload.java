@@ -11,6 +11,11 @@ import org.jspecify.annotations.Nullable;
  * @param schema what named it, if anything did
  */
 public record DecodedPayload(@Nullable ByteBuffer shown, Optional<SchemaNote> schema) {
+    /** Whether the bytes name a schema that is missing, not visible to the reader, or does not match them. What is shown then has no reliable field names. */
+    public boolean isUndecodable() {
+        return schema.isPresent() && !isDecoded();
+    }
+
     /** Whether a schema says what the bytes are. */
     public boolean isDecoded() {
         return schema.isPresent() && schema.get().problem().isEmpty();

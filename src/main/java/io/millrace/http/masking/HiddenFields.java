@@ -63,6 +63,11 @@ record HiddenFields(List<String> key, List<String> value, List<String> headers) 
                 .replace("-", "");
     }
 
+    /** Hides the whole key or value if any field of it is hidden. */
+    HiddenFields whole() {
+        return new HiddenFields(key.isEmpty() ? key : ALL.key, value.isEmpty() ? value : ALL.value, headers);
+    }
+
     /** Whether a field of filters is hidden, or in one that is. */
     boolean hide(List<String> field) {
         List<String> hidden = switch (field.get(0)) {
@@ -133,11 +138,21 @@ record HiddenFields(List<String> key, List<String> value, List<String> headers) 
             json.writeString(MASK);
         } else if (token == JsonToken.START_OBJECT) {
             json.writeStartObject();
+            boolean isAny = false;
             while (parser.nextToken() == JsonToken.FIELD_NAME) {
                 String name = parser.currentName();
                 json.writeFieldName(name);
                 parser.nextToken();
-                copy(parser, json, below(hidden, name));
+                // Protobuf's Any wraps a message in "value": as base64 if its type is unknown.
+                boolean isWrapper = isAny && name.equals("value");
+                copy(
+                        parser,
+                        json,
+                        isWrapper
+                                ? Stream.concat(hidden.stream(), below(hidden, name).stream())
+                                        .toList()
+                                : below(hidden, name));
+                isAny |= name.equals("@type");
             }
             json.writeEndObject();
         } else if (token == JsonToken.START_ARRAY) {

@@ -1,6 +1,7 @@
 package io.millrace.http.masking;
 
 import io.millrace.filter.CandidateRecord;
+import io.millrace.http.decoding.DecodedRecord;
 import io.millrace.record.RecordHeader;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -19,8 +20,11 @@ final class MaskedRecord implements CandidateRecord {
         this.partition = record.partition();
         this.offset = record.offset();
         this.timestampMs = record.timestampMs();
-        this.key = hidden.key(record.key());
-        this.value = hidden.value(record.value());
+        DecodedRecord decoded = record instanceof DecodedRecord withSchemas ? withSchemas : null;
+        this.key =
+                (decoded != null && decoded.decodedKey().isUndecodable() ? hidden.whole() : hidden).key(record.key());
+        this.value = (decoded != null && decoded.decodedValue().isUndecodable() ? hidden.whole() : hidden)
+                .value(record.value());
         this.headers = hidden.headers(record.headers());
     }
 
