@@ -3,6 +3,7 @@ import { html } from '../lib/html.js';
 import { get, path, post, remove } from '../lib/api.js';
 import { useLoad } from '../lib/load.js';
 import { Link } from '../lib/router.js';
+import { SESSION } from '../lib/session.js';
 import { ago, bytes, count, exactTime, plural, time } from '../lib/format.js';
 import { Icon } from '../components/Icon.js';
 import { Page } from '../components/Page.js';
@@ -24,20 +25,23 @@ const REASONS = [
   { key: 'records', title: 'Records', number: true, width: '110px', cell: ({ records }) => count(records) },
 ];
 const SNAPSHOTS = [
-  { key: 'id', title: 'Snapshot', width: '100px', cell: ({ id }) => id },
+  { key: 'id', title: 'Snapshot', width: '180px', cell: ({ id }) => id },
   { key: 'time', title: 'Made', width: '140px', cell: ({ time_ms: ms }) => html`<span title=${exactTime(ms)}>${time(ms)}</span>` },
   { key: 'what', title: 'What', cell: ({ operation, summary }) => ({ append: `${plural(Number(summary['added-records'] ?? 0), 'row')} came`, replace: 'small files were merged', delete: 'old rows went' })[operation] ?? operation },
   { key: 'rows', title: 'Rows then', number: true, width: '120px', cell: ({ summary }) => count(Number(summary['total-records'])) },
 ];
+
+const remark = (text) => html`<div class="inside"><p class="quiet">${text}</p></div>`;
 
 /** The table of one topic: how to ask it, its columns and where they come from, what did not fit, and what it was like before. */
 export default function TablePage({ params: { table: name } }) {
   const [engine, setEngine] = useState('spark');
   const [drops, setDrops] = useState(false);
   const load = useLoad((signal) => get(path`/admin/tables/${name}`, {}, signal), [name], { everyMs: 5_000 });
+  const session = useLoad((signal) => get(SESSION, {}, signal), []);
   if (!load.value) return html`<${Page}><${PageHead} title=${name} />${load.error ? html`<${Failed} error=${load.error} retry=${load.reload} />` : html`<${Loading} what="Asking for the table" />`}<//>`;
   const table = load.value;
-  const lines = linesFor(engine, name, window.location.origin);
+  const lines = linesFor(engine, name, window.location.origin, session.value?.user);
   return html`<${Page}>
     <${PageHead} title=${name} about=${`${plural(table.rows, 'row')}, ${bytes(table.bytes)} in ${plural(table.files, 'file')}, the last from ${ago(table.committed_ms)}`}>
       <${Link} class="button" href=${path`/console/topics/${name}`}><${Icon} name="topics" />Topic<//>
@@ -52,7 +56,9 @@ export default function TablePage({ params: { table: name } }) {
       <p class="quiet">Behind the topic: ${standing(table)}. Who loads the table gets every record that was acknowledged before.</p></div>
     <//>
     ${table.rejected > 0 && html`<${Rejected} name=${name} table=${table} onDone=${load.reload} />`}
-    <${Panel} title="Columns"><${Table} bare label="Columns" columns=${COLUMNS} rows=${table.columns} rowKey=${({ id }) => id} /><//>
+    <${Panel} title="Columns">${table.columns_hidden
+      ? remark('The columns are hidden: they come from a schema whose subject you may not DESCRIBE.')
+      : html`${table.note && remark(table.note)}<${Table} bare label="Columns" columns=${COLUMNS} rows=${table.columns} rowKey=${({ id }) => id} />`}<//>
     ${table.snapshots.length > 0 && html`<${Panel} title="Snapshots"><${Table} bare label="Snapshots" columns=${SNAPSHOTS} rows=${table.snapshots} rowKey=${({ id }) => id} /><//>`}
     ${drops && html`<${PlanDialog} title="Drop the table ${name}" action="Drop" confirm=${name} onClose=${() => setDrops(false)} onDone=${load.reload} done="The table is gone."
       run=${(dryRun) => remove(path`/admin/tables/${name}`, { dry_run: dryRun })}
@@ -61,7 +67,7 @@ export default function TablePage({ params: { table: name } }) {
 }
 
 /** Records that fit no column are in a table of their own. */
-function Rejected({ name, table: { rejected, reasons }, onDone }) {
+function Rejected({ name, table: { rejected, reasons, reasons_hidden: hidden }, onDone }) {
   const retry = async () => {
     try {
       const { state, rejected: left } = await post(path`/admin/tables/${name}/retry`, {});
@@ -72,5 +78,6 @@ function Rejected({ name, table: { rejected, reasons }, onDone }) {
     }
   };
   return html`<${Panel} title="${plural(rejected, 'record')} in rejected.${name}" actions=${html`<${ChangeButton} needs=${{ topic: 'ALTER', of: name }} onClick=${retry}>Translate them again<//>`}>
-    <${Table} bare label="Why records were rejected" columns=${REASONS} rows=${reasons} rowKey=${({ reason }) => reason} /><//>`;
+    ${hidden ? remark('The reasons quote records and schemas. To see them you need READ on the topic and DESCRIBE on its subjects.')
+      : html`<${Table} bare label="Why records were rejected" columns=${REASONS} rows=${reasons} rowKey=${({ reason }) => reason} />`}<//>`;
 }

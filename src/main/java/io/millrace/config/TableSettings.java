@@ -1,5 +1,7 @@
 package io.millrace.config;
 
+import java.util.Map;
+
 /**
  * How a topic is a table. Immutable.
  *
@@ -17,4 +19,9 @@ public record TableSettings(
         long minIntervalMs,
         long loadTimeoutMs,
         long holdRetentionMs,
-        long retentionMs) {}
+        long retentionMs) {
+    /** Whether the overrides of a topic enable its table. Accepts every spelling that the config parser does. */
+    public static boolean isEnabled(Map<String, String> overrides) {
+        return overrides.getOrDefault("table.enable", "").trim().equalsIgnoreCase("true");
+    }
+}

@@ -65,6 +65,11 @@ public record Route(
         return own.equals(Optional.of(Dialect.REGISTRY));
     }
 
+    /** The schema registry and the Iceberg catalog follow external specifications, whose newer clients send optional parameters. */
+    public boolean ignoresUnknownParameters() {
+        return isOfRegistry() || own.equals(Optional.of(Dialect.ICEBERG));
+    }
+
     /** Whether this is a route of the registry once more, for clients that are sent into a context by their base address. */
     boolean isAgain() {
         return isOfRegistry() && path.startsWith("/contexts/{context}/");

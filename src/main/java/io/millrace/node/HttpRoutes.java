@@ -28,6 +28,7 @@ import io.millrace.http.iceberg.CatalogResource;
 import io.millrace.http.iceberg.FileResource;
 import io.millrace.http.iceberg.TableKeys;
 import io.millrace.http.iceberg.TableResource;
+import io.millrace.http.iceberg.TableSchemaAccess;
 import io.millrace.http.letters.LetterRoutes;
 import io.millrace.http.records.RecordProducer;
 import io.millrace.http.schema.SchemaResource;
@@ -189,9 +190,10 @@ final class HttpRoutes {
         Supplier<Future<String>> secret =
                 () -> accounts.shareSecret().map(shared -> accounts.users().secret());
         TableKeys keys = new TableKeys(secret, services.access(), services.doubt(), clock);
-        new CatalogResource(tables.tables(), services.cluster(), forwarded, nodes, keys).addTo(routes);
-        new TableResource(vertx, tables.tables(), services.cluster(), forwarded, nodes).addTo(routes);
-        new FileResource(tables.tables(), tables.files(), forwarded, memory, keys).addTo(routes);
+        TableSchemaAccess schemas = new TableSchemaAccess(services.schemas().lookup(), services.cluster());
+        new CatalogResource(tables.tables(), services.cluster(), forwarded, nodes, keys, schemas).addTo(routes);
+        new TableResource(vertx, tables.tables(), services.cluster(), forwarded, nodes, schemas).addTo(routes);
+        new FileResource(tables.tables(), tables.files(), forwarded, memory, keys, schemas).addTo(routes);
     }
 
     private void programs(

@@ -1,6 +1,7 @@
 package io.millrace.parquet;
 
 import io.millrace.table.ColumnType.Plain;
+import io.millrace.table.TableColumns;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -9,8 +10,12 @@ sealed interface Bounds permits NumberBounds, FractionBounds, BytesBounds {
     static Bounds of(Leaf leaf) {
         return switch (leaf.storage().kind()) {
             case FLOAT, DOUBLE -> new FractionBounds(leaf.storage().width());
-            case BYTES -> new BytesBounds(leaf.column().type() == Plain.STRING, false);
-            case FIXED -> new BytesBounds(false, true);
+            case BYTES ->
+                new BytesBounds(
+                        leaf.column().type() == Plain.STRING,
+                        false,
+                        leaf.column().id() == TableColumns.DELETED_PATH_ID);
+            case FIXED -> new BytesBounds(false, true, true);
             default -> new NumberBounds(leaf.storage().width(), leaf.isDecimal());
         };
     }

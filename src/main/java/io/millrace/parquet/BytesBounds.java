@@ -19,13 +19,16 @@ final class BytesBounds implements Bounds {
 
     private final boolean isText;
     private final boolean isNumber;
+    private final boolean isExact;
     private byte @Nullable [] lowest;
     private byte @Nullable [] highest;
     private boolean hasNoUpper;
     private byte @Nullable [] lower;
     private byte @Nullable [] upper;
 
-    BytesBounds(boolean isText, boolean isNumber) {
+    /** @param isExact whether the bounds are never truncated */
+    BytesBounds(boolean isText, boolean isNumber, boolean isExact) {
+        this.isExact = isExact;
         this.isText = isText;
         this.isNumber = isNumber;
     }
@@ -74,7 +77,7 @@ final class BytesBounds implements Bounds {
 
     /** Where a bound ends that begins at this place. */
     private int cut(byte[] bytes, int start, int end) {
-        if (isNumber || end - start <= MOST) {
+        if (isExact || end - start <= MOST) {
             return end;
         }
         if (!isText) {

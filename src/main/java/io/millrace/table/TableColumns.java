@@ -21,6 +21,12 @@ public record TableColumns(List<Column> columns, int lastColumnId) {
     public static final int HEADER_KEY_ID = 6;
     public static final int HEADER_VALUE_ID = 7;
 
+    /** The reason column of {@link #REJECTED}. */
+    public static final int REASON_ID = 4;
+
+    /** Iceberg's reserved ID for the path column of position delete files. Readers match deletes to data files by its bounds. */
+    public static final int DELETED_PATH_ID = Integer.MAX_VALUE - 101;
+
     /** What each row has, whatever its record: the columns of a table whose topic is empty. */
     public static final TableColumns FIRST = new TableColumns(
             List.of(
@@ -47,7 +53,7 @@ public record TableColumns(List<Column> columns, int lastColumnId) {
                     Column.required(PARTITION_ID, PARTITION, ColumnType.Plain.INT, "partition"),
                     Column.required(OFFSET_ID, OFFSET, ColumnType.Plain.LONG, "offset"),
                     Column.required(TIMESTAMP_ID, TIMESTAMP, ColumnType.Plain.TIMESTAMPTZ, "timestamp"),
-                    Column.required(4, "reason", ColumnType.Plain.STRING, "reason"),
+                    Column.required(REASON_ID, "reason", ColumnType.Plain.STRING, "reason"),
                     Column.optional(5, "key_schema", ColumnType.Plain.STRING, "schema of the key"),
                     Column.optional(6, "value_schema", ColumnType.Plain.STRING, "schema of the value"),
                     Column.optional(7, KEY, ColumnType.Plain.BINARY, "key"),

@@ -5,6 +5,7 @@ import io.millrace.cluster.PartitionRegistration;
 import io.millrace.cluster.TopicRegistration;
 import io.millrace.cluster.runtime.ImageListener;
 import io.millrace.common.TopicId;
+import io.millrace.config.TableSettings;
 import io.millrace.partition.HostedPartition;
 import io.millrace.partition.PartitionDirectory;
 import io.vertx.core.Future;
@@ -48,7 +49,7 @@ public final class DeletedTopics implements ImageListener {
     @Override
     public Future<Void> onImage(ClusterImage previous, ClusterImage current) {
         for (TopicRegistration topic : previous.topicsById().values()) {
-            if ("true".equals(topic.overrides().get("table.enable"))
+            if (TableSettings.isEnabled(topic.overrides())
                     && !current.topicsById().containsKey(topic.id())) {
                 List<HostedPartition> led = topic.partitions().stream()
                         .filter(partition -> partition.leader() == nodeId)

@@ -4,10 +4,15 @@ import io.millrace.cluster.TopicRegistration;
 import io.millrace.coordinator.table.TableCommand;
 import io.millrace.coordinator.table.TopicTable;
 import io.millrace.partition.waiting.BlockingPool;
+import io.millrace.service.schema.SchemaLookup;
 import io.millrace.table.TableColumns;
 import io.millrace.table.rows.FirstColumns;
 import io.vertx.core.Future;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,18 +25,25 @@ record ExpectedColumns(BlockingPool pool, RegistrySchemas schemas, TableShards s
 
     Future<?> give(TopicRegistration topic, TopicTable table) {
         TableColumns now = table.rows().columns();
+        int basis = table.rows().schemas().lastKey();
         return Future.all(schemas.expected(topic, true), schemas.expected(topic, false))
                 .timeout(PATIENCE_MS, TimeUnit.MILLISECONDS)
-                .compose(found -> pool.run(() -> FirstColumns.expected(now, found.resultAt(0), found.resultAt(1))))
+                .compose(found -> pool.run(() -> expect(table, found.resultAt(0), found.resultAt(1))))
                 .recover(away -> {
                     log.debug("The columns of {} stay as they are", topic.name(), away);
-                    return Future.succeededFuture(now);
+                    return Future.succeededFuture(new TableCommand.Expect(table.topic(), basis, now, Set.of()));
                 })
-                .compose(columns -> columns.equals(now)
-                        ? Future.succeededFuture()
-                        : shards.submit(
-                                topic.name(),
-                                new TableCommand.Expect(
-                                        table.topic(), table.rows().schemas().lastKey(), columns)));
+                .compose(expect ->
+                        expect.columns().equals(now) ? Future.succeededFuture() : shards.submit(topic.name(), expect));
+    }
+
+    private static TableCommand.Expect expect(
+            TopicTable table, Optional<SchemaLookup.Latest> key, Optional<SchemaLookup.Latest> value) {
+        TableColumns columns = FirstColumns.expected(
+                table.rows().columns(), key.map(SchemaLookup.Latest::schema), value.map(SchemaLookup.Latest::schema));
+        Set<String> ids = Stream.concat(key.stream(), value.stream())
+                .map(latest -> Integer.toString(latest.id()))
+                .collect(Collectors.toSet());
+        return new TableCommand.Expect(table.topic(), table.rows().schemas().lastKey(), columns, ids);
     }
 }

@@ -63,14 +63,17 @@ final class FileCopies {
     Runnable start() {
         long timer = vertx.setPeriodic(ROUND_MS, round -> {
             if (isBusy.compareAndSet(false, true)) {
-                known.ask().compose(heard -> pool.run(() -> fetch(heard))).onComplete(done -> {
-                    isBusy.set(false);
-                    if (done.failed()) {
-                        log.info(
-                                "Copies of data files are fetched later: {}",
-                                done.cause().getMessage());
-                    }
-                });
+                Future.succeededFuture()
+                        .compose(begun -> known.ask())
+                        .compose(heard -> pool.run(() -> fetch(heard)))
+                        .onComplete(done -> {
+                            isBusy.set(false);
+                            if (done.failed()) {
+                                log.info(
+                                        "Copies of data files are fetched later: {}",
+                                        done.cause().getMessage());
+                            }
+                        });
             }
         });
         return () -> {

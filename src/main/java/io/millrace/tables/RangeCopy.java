@@ -36,12 +36,48 @@ final class RangeCopy {
     private final TableLog records;
     private final TopicRegistration topic;
     private final Deque<PlannedRange> plan;
-    private final RangeTranslation translation;
+    private final Sink sink;
     private final BooleanSupplier isEnough;
     private final List<OffsetRange> copied = new ArrayList<>();
     private final Promise<List<OffsetRange>> done = Promise.promise();
     private long nextOffset;
     private int leaderEpoch = RecordBatch.NO_LEADER_EPOCH;
+
+    private long oldestTimestampMs = Long.MAX_VALUE;
+
+    /** Takes the record that the reader is positioned at. */
+    @FunctionalInterface
+    interface Sink {
+        void add(int partition, RecordReader record) throws IOException, CorruptRecordException;
+
+        /** The rest of a batch, from this offset on, is corrupt. */
+        default void addUnreadable(int partition, long offset, RecordBatch batch) throws IOException {}
+    }
+
+    static Sink into(RangeTranslation translation) {
+        return new Sink() {
+            @Override
+            public void add(int partition, RecordReader record) throws IOException, CorruptRecordException {
+                translation.add(
+                        partition,
+                        record.offset(),
+                        record.timestampMs(),
+                        record.key(),
+                        record.value(),
+                        record.headers());
+            }
+
+            @Override
+            public void addUnreadable(int partition, long offset, RecordBatch batch) throws IOException {
+                translation.addUnreadable(
+                        partition,
+                        offset,
+                        batch.maxTimestampMs(),
+                        "The record batch is corrupt: offsets " + offset + " to " + (batch.nextOffset() - 1)
+                                + " cannot be read.");
+            }
+        };
+    }
 
     /** @param isEnough asked after each piece */
     RangeCopy(
@@ -50,14 +86,14 @@ final class RangeCopy {
             TableLog records,
             TopicRegistration topic,
             Collection<PlannedRange> plan,
-            RangeTranslation translation,
+            Sink sink,
             BooleanSupplier isEnough) {
         this.context = context;
         this.pool = pool;
         this.records = records;
         this.topic = topic;
         this.plan = new ArrayDeque<>(plan);
-        this.translation = translation;
+        this.sink = sink;
         this.isEnough = isEnough;
     }
 
@@ -65,6 +101,11 @@ final class RangeCopy {
     Future<List<OffsetRange>> run() {
         next();
         return done.future();
+    }
+
+    /** The lowest timestamp among the copied records, once the copy is complete. */
+    long oldestTimestampMs() {
+        return oldestTimestampMs;
     }
 
     private void next() {
@@ -79,7 +120,8 @@ final class RangeCopy {
     }
 
     private void read(PlannedRange range) {
-        records.read(topic, range.partition(), nextOffset, PIECE_BYTES)
+        Future.succeededFuture()
+                .compose(begun -> records.read(topic, range.partition(), nextOffset, PIECE_BYTES))
                 .compose(found -> found instanceof Outcome.Done<TableLog.Found> piece
                         ? pool.run(() -> translate(range, piece.value()))
                         : Future.failedFuture(new IOException(((Outcome.Refused<TableLog.Found>) found)
@@ -140,16 +182,13 @@ final class RangeCopy {
     }
 
     private void add(PlannedRange range, RecordBatch batch) throws IOException {
+        long unread = Math.max(nextOffset, batch.baseOffset());
         try (RecordReader reader = RecordReader.open(batch)) {
             while (reader.next() && reader.offset() < range.toExclusive()) {
                 if (reader.offset() >= nextOffset) {
-                    translation.add(
-                            range.partition(),
-                            reader.offset(),
-                            reader.timestampMs(),
-                            reader.key(),
-                            reader.value(),
-                            reader.headers());
+                    sink.add(range.partition(), reader);
+                    unread = reader.offset() + 1;
+                    oldestTimestampMs = Math.min(oldestTimestampMs, reader.timestampMs());
                 }
             }
         } catch (CorruptRecordException corrupt) {
@@ -159,6 +198,9 @@ final class RangeCopy {
                     topic.name(),
                     range.partition(),
                     corrupt.getMessage());
+            if (unread < batch.nextOffset()) {
+                sink.addUnreadable(range.partition(), unread, batch);
+            }
         }
     }
 }

@@ -26,11 +26,10 @@ public final class RegistrySchemas implements RowSchemas {
     }
 
     /** What the next keys or values of a topic are probably written with. */
-    Future<Optional<ParsedSchema>> expected(TopicRegistration topic, boolean isKey) {
+    Future<Optional<SchemaLookup.Latest>> expected(TopicRegistration topic, boolean isKey) {
         String side = isKey ? "key" : "value";
         String named = topic.overrides().getOrDefault(side + ".schema.subject", "");
-        return lookup.latest(named.isEmpty() ? topic.name() + "-" + side : named)
-                .map(latest -> latest.map(SchemaLookup.Latest::schema));
+        return lookup.latest(named.isEmpty() ? topic.name() + "-" + side : named);
     }
 
     private Optional<Outcome<SchemaTag>> newest(Map<String, String> settings, String key) throws IOException {

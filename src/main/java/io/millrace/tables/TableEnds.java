@@ -26,12 +26,15 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Tells the partitions of this node what their tables have, since retention keeps the rest for them; and tells the tables what was lost with a topic that was
  * deleted. Confined to its context.
  */
 public final class TableEnds {
+    private static final Logger log = LoggerFactory.getLogger(TableEnds.class);
     private static final long ROUND_MS = 1_000;
     /** Retention looks seldom; a topic can be deleted soon. */
     private static final int ROUNDS_BETWEEN_QUESTIONS = 5;
@@ -109,9 +112,11 @@ public final class TableEnds {
         List<GoneCall> gone = deleted.calls();
         if (!waiting.isEmpty() || !gone.isEmpty()) {
             isBusy = true;
-            Future.join(
+            Future.succeededFuture()
+                    .compose(begun -> Future.join(
                             waiting.isEmpty() ? Future.succeededFuture() : ask(waiting),
-                            Future.join(gone.stream().map(this::tell).toList()))
+                            Future.join(gone.stream().map(this::tell).toList())))
+                    .onFailure(failure -> log.warn("Could not exchange the end offsets of tables; retrying", failure))
                     .onComplete(done -> context.runOnContext(ignored -> isBusy = false));
         }
     }

@@ -1,10 +1,24 @@
 package io.millrace.tables;
 
+import java.io.IOException;
+
 /** Why a table cannot go on at the moment, as a sentence for a person. */
 final class TableTrouble extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     TableTrouble(String sentence) {
         super(sentence);
+    }
+
+    static boolean isExpected(Throwable failure) {
+        return failure instanceof IOException || failure instanceof TableTrouble;
+    }
+
+    /** The message for alerts and clients. That of an unexpected exception may quote record data, so it goes only to the log. */
+    static String describe(Throwable failure) {
+        return isExpected(failure) && failure.getMessage() != null
+                ? failure.getMessage()
+                : "Internal error (" + failure.getClass().getSimpleName()
+                        + "). See the log of the table's coordinator.";
     }
 }

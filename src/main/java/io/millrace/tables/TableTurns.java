@@ -9,11 +9,15 @@ import io.millrace.coordinator.table.TableCommand.Content;
 import io.millrace.coordinator.table.TopicTable;
 import io.millrace.partition.waiting.BlockingPool;
 import io.millrace.table.DataFile;
+import io.millrace.table.FileParts;
 import io.millrace.table.NewFiles;
 import io.millrace.table.TableColumns;
 import io.millrace.table.iceberg.Deletes;
 import io.millrace.table.iceberg.OffsetRange;
 import io.millrace.table.iceberg.TableFile;
+import io.millrace.table.iceberg.TableIds;
+import io.millrace.table.iceberg.TableVersion;
+import io.millrace.table.latest.DeleteFiles;
 import io.millrace.table.latest.RowDeletes;
 import io.millrace.table.rows.FirstColumns;
 import io.millrace.table.rows.LatestRows;
@@ -27,9 +31,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
-import java.util.function.Function;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /** One turn for one topic: looks how far its table is behind, and commits what is due. Confined to its context. */
 public final class TableTurns {
@@ -72,7 +74,24 @@ public final class TableTurns {
             RegistrySchemas schemas,
             Translator translator,
             Copies copies,
-            Supplier<UUID> random) {}
+            Supplier<UUID> random) {
+        /** Where new files of one of the two tables of a topic go. */
+        NewFiles newFiles(TopicTable table, TableVersion version) {
+            return files.ofTable(version.uuid(), copies.of(table.topic()));
+        }
+
+        FileParts parts(TableVersion version) {
+            return (name, position, length) -> reads.read(version.uuid(), name, position, length);
+        }
+
+        DeleteFiles deletes(TopicTable table) {
+            return new DeleteFiles(
+                    table.rows(),
+                    Tables.location(table, table.rows()),
+                    parts(table.rows()),
+                    newFiles(table, table.rows()));
+        }
+    }
 
     TableTurns(Context context, Clock clock, TableShards shards, Ports ports) {
         this.context = context;
@@ -91,16 +110,18 @@ public final class TableTurns {
     /** Whether there is more to commit at once. */
     Future<Boolean> turn(TopicJob job, BooleanSupplier isSomebodyElseWaiting) {
         isHurried = false;
+        job.snapshotTime().lookBegins(clock.nowMs());
         String name = job.topic().name();
         TableCommand.Begin begin = new TableCommand.Begin(
                 job.topic().id(),
                 name,
-                ports.random().get().toString(),
-                ports.random().get().toString(),
+                TableIds.create(clock.nowMs(), ports.random().get()),
+                TableIds.create(clock.nowMs(), ports.random().get()),
                 job.settings().isLatest());
         return shards.submit(name, begin)
                 .map(TableTurns::granted)
                 .map(TableTurns::granted)
+                .compose(new TableMerges(ports.pool(), shards, ports)::splitDeletes)
                 .compose(table -> Future.all(look.beside(job.topic(), table), look.open(job.topic()))
                         .compose(seen -> {
                             List<TopicLook.Seen> partitions = seen.resultAt(0);
@@ -112,6 +133,9 @@ public final class TableTurns {
 
     private Future<Boolean> goOn(
             TopicJob job, TopicTable table, List<PlannedRange> plan, BooleanSupplier isSomebodyElseWaiting) {
+        if (plan.isEmpty()) {
+            job.snapshotTime().caughtUp();
+        }
         if (plan.isEmpty() && table.rows().snapshots().isEmpty()) {
             job.sees(0, 1, clock.nowNanos());
             return expected.give(job.topic(), table).map(false);
@@ -152,12 +176,18 @@ public final class TableTurns {
             BooleanSupplier isEnough = () -> translation.isFull()
                     || translation.sizeBytes() >= ENOUGH_BYTES
                     || (isHurried && isSomebodyElseWaiting.getAsBoolean());
-            return new RangeCopy(context, ports.pool(), ports.records(), job.topic(), plan, translation, isEnough)
-                    .run()
+            RangeCopy copy = new RangeCopy(
+                    context, ports.pool(), ports.records(), job.topic(), plan, RangeCopy.into(translation), isEnough);
+            return copy.run()
                     .compose(ranges -> ports.pool()
                             .run(translation::finish)
                             .map(content -> withFirstColumns(table, content))
-                            .compose(content -> append(job, table, ranges, content, translation.latest()))
+                            .compose(content -> append(
+                                    table,
+                                    ranges,
+                                    content,
+                                    translation.latest(),
+                                    job.snapshotTime().of(copy.oldestTimestampMs())))
                             .map(committed -> isPartOf(ranges, plan)))
                     .onComplete(ended -> ports.pool().run(() -> {
                         translation.close();
@@ -166,6 +196,7 @@ public final class TableTurns {
                     .onSuccess(isMore -> {
                         if (!isMore) {
                             job.caughtUp(clock.nowNanos());
+                            job.snapshotTime().caughtUp();
                         }
                     });
         });
@@ -177,52 +208,41 @@ public final class TableTurns {
     }
 
     static RangeTranslation begin(Ports ports, TopicRegistration topic, TopicTable table) throws IOException {
-        List<Integer> copies = ports.copies().of(table.topic());
-        return ports.translator()
+        RangeTranslation translation = ports.translator()
                 .begin(
-                        table.rows().snapshots().isEmpty()
-                                ? FirstColumns.known(table.rows().columns())
-                                : table.rows().columns(),
-                        ports.files().ofTable(table.head().rows(), copies),
-                        ports.files().ofTable(table.head().rejected(), copies),
+                        table.rows().columns(),
+                        ports.newFiles(table, table.rows()),
+                        ports.newFiles(table, table.rejected()),
                         ports.schemas().ofTopic(topic.overrides()),
                         table.head().isLatest());
+        if (table.rows().snapshots().isEmpty()) {
+            translation.beginEmptyTable();
+        }
+        return translation;
     }
 
     private Future<TopicTable> append(
-            TopicJob job, TopicTable table, List<OffsetRange> ranges, Translated content, Optional<LatestRows> latest) {
-        Function<@Nullable Deletes, TableCommand<Outcome<TopicTable>>> command = deletes -> new TableCommand.Append(
-                job.topic().id(), table.rows().schemas().lastKey(), ranges, content(content, deletes));
-        if (latest.isPresent()) {
-            RowDeletes search = search(ports, table, content, latest.get());
-            return LatestCommits.commit(
-                    ports.pool(),
-                    shards,
-                    table,
-                    now -> search.ofNew(now.rows(), Tables.location(now, now.rows()), newFiles(ports, now)),
-                    command);
-        }
-        return shards.submit(job.topic().name(), command.apply(null))
-                .map(TableTurns::granted)
-                .map(TableTurns::granted);
-    }
-
-    /** Where files of the table with the records go. */
-    static NewFiles newFiles(Ports ports, TopicTable table) {
-        return ports.files().ofTable(table.head().rows(), ports.copies().of(table.topic()));
-    }
-
-    static RowDeletes search(Ports ports, TopicTable table, Translated content, LatestRows latest) {
-        String uuid = table.head().rows();
-        return new RowDeletes(
-                content.files(),
-                latest,
-                (name, position, length) -> ports.reads().read(uuid, name, position, length));
-    }
-
-    static Content content(Translated translated, @Nullable Deletes deletes) {
-        return new Content(
-                translated.columns(), translated.files(), translated.rejected(), translated.reasons(), deletes);
+            TopicTable table,
+            List<OffsetRange> ranges,
+            Translated content,
+            Optional<LatestRows> latest,
+            long timestampMs) {
+        return OptimisticCommit.commit(ports.pool(), shards, table, now -> {
+            Deletes deletes =
+                    latest.isPresent() ? RowDeletes.of(content.files(), latest.get(), ports.deletes(now)) : null;
+            return new TableCommand.Append(
+                    table.topic(),
+                    table.rows().schemas().lastKey(),
+                    ranges,
+                    new Content(
+                            content.columns(),
+                            content.files(),
+                            content.rejected(),
+                            content.reasons(),
+                            content.schemas(),
+                            deletes),
+                    timestampMs);
+        });
     }
 
     private static boolean isPartOf(List<OffsetRange> ranges, List<PlannedRange> plan) {

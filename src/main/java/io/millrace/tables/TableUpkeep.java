@@ -10,6 +10,8 @@ import io.millrace.coordinator.table.TableHead;
 import io.millrace.coordinator.table.TopicTable;
 import io.millrace.coordinator.table.Upkeep;
 import io.millrace.partition.waiting.BlockingPool;
+import io.millrace.table.iceberg.TableFile;
+import io.millrace.table.merge.MergePlan;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -32,7 +34,10 @@ public final class TableUpkeep {
     private static final Logger log = LoggerFactory.getLogger(TableUpkeep.class);
     private static final long ROUND_MS = 10_000;
     /** After a merge that has failed: it costs as much the next time. */
-    private static final long PAUSE_NANOS = 600_000_000_000L;
+    private static final long PAUSE_NANOS = 60_000_000_000L;
+
+    /** Merges of one table in a round, so that a busy table does not hold up the others. */
+    private static final int MERGES_PER_ROUND = 8;
 
     private final Vertx vertx;
     private final Clock clock;
@@ -40,7 +45,13 @@ public final class TableUpkeep {
     private final Function<TopicRegistration, TopicConfig> configs;
     private final TableShards shards;
     private final Context context;
-    private final TableRewrite rewrite;
+    private final BlockingPool pool;
+    private final TableTurns.Ports ports;
+    private final TableMerges merges;
+
+    /** At most one retry per table; further requests share its result. */
+    private final Map<TopicId, Future<TopicTable>> retries = new HashMap<>();
+
     private final Map<TopicId, Long> pausedUntilNanos = new HashMap<>();
     /** Tables of this node, as the last round found them. */
     private volatile List<TableHead> heads = List.of();
@@ -50,7 +61,7 @@ public final class TableUpkeep {
     private long timer;
     private final Promise<Void> idle = Promise.promise();
 
-    /** @param pool one thread, on which records are translated again */
+    /** @param pool one thread, on which files are merged and rejected records are translated again */
     public TableUpkeep(
             Vertx vertx,
             Clock clock,
@@ -65,7 +76,9 @@ public final class TableUpkeep {
         this.configs = configs;
         this.shards = shards;
         this.context = vertx.getOrCreateContext();
-        this.rewrite = new TableRewrite(context, pool, shards, ports);
+        this.pool = pool;
+        this.ports = ports;
+        this.merges = new TableMerges(pool, shards, ports);
     }
 
     public void start() {
@@ -96,7 +109,10 @@ public final class TableUpkeep {
             return;
         }
         isBusy = true;
-        shards.tables()
+        pausedUntilNanos.values().removeIf(untilNanos -> clock.nowNanos() - untilNanos >= 0);
+        // Steps run inside compose, so that an exception fails one step instead of leaving isBusy set.
+        Future.succeededFuture()
+                .compose(begun -> shards.tables())
                 .onComplete(answers -> context.runOnContext(ignored -> {
                     Deque<TopicTable> tables = new ArrayDeque<>();
                     if (answers.succeeded()) {
@@ -116,13 +132,21 @@ public final class TableUpkeep {
             }
             return;
         }
-        keep(table)
+        Future.succeededFuture(table)
+                .compose(this::keep)
                 .onComplete(kept -> context.runOnContext(ignored -> {
                     if (kept.failed()) {
-                        log.info(
-                                "Upkeep of the table {} goes on later: {}",
-                                table.head().name(),
-                                kept.cause().getMessage());
+                        if (TableTrouble.isExpected(kept.cause())) {
+                            log.info(
+                                    "Upkeep of the table {} goes on later: {}",
+                                    table.head().name(),
+                                    kept.cause().getMessage());
+                        } else {
+                            log.warn(
+                                    "Maintenance of table {} failed and will be retried",
+                                    table.head().name(),
+                                    kept.cause());
+                        }
                     }
                     next(tables);
                 }));
@@ -132,37 +156,35 @@ public final class TableUpkeep {
         Optional<TopicRegistration> topic = cluster.image().topic(table.topic());
         long retentionMs =
                 topic.map(configs).map(config -> config.table().retentionMs()).orElse(-1L);
-        return shards.submit(table.head().name(), new TableCommand.Tidy(table.topic(), Upkeep.USUAL, retentionMs))
+        return shards.submit(
+                        table.head().name(),
+                        new TableCommand.Tidy(
+                                table.topic(),
+                                Upkeep.shared(heads.size(), table.head().ends().size()),
+                                retentionMs))
                 .map(TableTurns::granted)
                 .map(TableTurns::granted)
-                .compose(tidy -> topic.isPresent() ? merge(topic.get(), tidy) : Future.succeededFuture());
+                .compose(tidy -> pausedUntilNanos.containsKey(table.topic())
+                        ? Future.succeededFuture()
+                        : merges.splitDeletes(tidy)
+                                .compose(split -> merge(split, retentionMs, MERGES_PER_ROUND))
+                                .onFailure(failure -> context.runOnContext(ignored ->
+                                        pausedUntilNanos.put(table.topic(), clock.nowNanos() + PAUSE_NANOS))));
     }
 
-    /** A compacted log has not all of the records that a table has, unless that has only the latest ones too. */
-    private Future<?> merge(TopicRegistration topic, TopicTable table) {
-        boolean isLatest = table.head().isLatest();
-        long retentionMs = configs.apply(topic).table().retentionMs();
-        long nowNanos = clock.nowNanos();
-        boolean isPaused = nowNanos - pausedUntilNanos.getOrDefault(table.topic(), nowNanos) < 0;
-        if (isPaused
-                || plan(table, CommitFiles.of(table), retentionMs).isEmpty()
-                || (configs.apply(topic).cleanupCompact() && !isLatest)) {
-            return Future.succeededFuture();
+    private Future<TopicTable> merge(TopicTable table, long retentionMs, int mergesLeft) {
+        List<TableFile> rows = MergePlan.of(table.rows(), table.head().isLatest(), retentionMs);
+        boolean isRejected = rows.isEmpty() && !retries.containsKey(table.topic());
+        List<TableFile> files = isRejected ? MergePlan.of(table.rejected(), false, retentionMs) : rows;
+        if (files.isEmpty() || mergesLeft == 0 || isStopped) {
+            return Future.succeededFuture(table);
         }
-        return rewrite.possible(topic, CommitFiles.of(table))
-                .map(possible -> plan(table, possible, retentionMs))
-                .compose(small -> small.isEmpty() ? Future.succeededFuture(table) : rewrite.run(topic, table, small))
-                .onFailure(failure -> context.runOnContext(
-                        ignored -> pausedUntilNanos.put(table.topic(), clock.nowNanos() + PAUSE_NANOS)));
+        return Future.<TopicTable>future(merged -> merges.merge(table, files, isRejected)
+                        .onComplete(result -> context.runOnContext(ignored -> merged.handle(result))))
+                .compose(merged -> merge(merged, retentionMs, mergesLeft - 1));
     }
 
-    private static List<CommitFiles> plan(TopicTable table, List<CommitFiles> commits, long retentionMs) {
-        return table.head().isLatest()
-                ? LatestPlan.of(table, commits, retentionMs)
-                : MergePlan.of(commits, retentionMs);
-    }
-
-    /** Translates the commits again of which some records did not fit; the table is as it was where none can be read any more. */
+    /** Translates the rejected records again. */
     Future<TopicTable> retry(TopicRegistration topic, TopicTable table) {
         if (table.head().isLatest()) {
             return Future.failedFuture(
@@ -170,12 +192,17 @@ public final class TableUpkeep {
                             + " has one row for each key, and newer records may have come for those that did not fit. To have it made anew: millrace table drop "
                             + table.head().name()));
         }
-        List<CommitFiles> misfits = CommitFiles.of(table).stream()
-                .filter(commit -> !commit.rejected().isEmpty())
-                .toList();
-        return Future.future(promise -> context.runOnContext(ignored -> rewrite.possible(topic, misfits)
-                .compose(possible ->
-                        possible.isEmpty() ? Future.succeededFuture(table) : rewrite.run(topic, table, possible))
+        return Future.future(promise -> context.runOnContext(ignored -> retries.computeIfAbsent(
+                        table.topic(),
+                        id -> Future.succeededFuture()
+                                .compose(begun -> new TableRetry(context, pool, shards, ports, topic, table).run())
+                                .recover(failure -> retryFailed(table, failure))
+                                .andThen(done -> context.runOnContext(later -> retries.remove(id))))
                 .onComplete(promise)));
+    }
+
+    private static Future<TopicTable> retryFailed(TopicTable table, Throwable failure) {
+        log.warn("The retry for table {} failed", table.head().name(), failure);
+        return Future.failedFuture(new TableTrouble(TableTrouble.describe(failure)));
     }
 }

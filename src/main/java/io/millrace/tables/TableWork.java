@@ -11,13 +11,11 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
-import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -94,7 +92,8 @@ public final class TableWork {
                 return;
             }
             job.await(fresh);
-            vertx.setTimer(Math.max(1, job.settings().loadTimeoutMs()), late -> fresh.tryComplete());
+            long timeout = vertx.setTimer(Math.max(1, job.settings().loadTimeoutMs()), late -> fresh.tryComplete());
+            fresh.future().onComplete(done -> vertx.cancelTimer(timeout));
             if (job.queue()) {
                 queue.addFirst(job);
             }
@@ -159,7 +158,8 @@ public final class TableWork {
     private void makeTopic() {
         if (!isBusy) {
             isBusy = true;
-            shards.ensure()
+            Future.succeededFuture()
+                    .compose(begun -> shards.ensure())
                     .onComplete(made -> context.runOnContext(ignored -> {
                         if (made.failed() || made.result() instanceof Outcome.Refused) {
                             log.debug("{} cannot be made yet: {}", InternalTopics.TABLES, made);
@@ -181,7 +181,9 @@ public final class TableWork {
             return;
         }
         isBusy = true;
-        turns.turn(job, this::isSomebodyElseWaiting)
+        // Inside compose, so that an exception fails this job instead of leaving isBusy set.
+        Future.succeededFuture()
+                .compose(begun -> turns.turn(job, this::isSomebodyElseWaiting))
                 .onComplete(turn -> context.runOnContext(ignored -> {
                     long nowNanos = clock.nowNanos();
                     if (turn.failed()) {
@@ -210,9 +212,9 @@ public final class TableWork {
     }
 
     private void failed(TopicJob job, Throwable cause, long nowNanos) {
-        String why = Optional.ofNullable(cause.getMessage()).orElseGet(cause::toString);
+        boolean isExpected = TableTrouble.isExpected(cause);
+        String why = TableTrouble.describe(cause);
         if (job.fail(why, nowNanos)) {
-            boolean isExpected = cause instanceof IOException || cause instanceof TableTrouble;
             log.warn(
                     "The table of {} does not go on, and is tried again: {}",
                     job.topic().name(),

@@ -15,6 +15,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** What can be asked of the tables that this node coordinates. Thread-safe because it has no state of its own. */
@@ -91,9 +92,18 @@ public final class Tables {
     /** A table with what the addresses of its files begin with, and the address and the text of its metadata. */
     public record LoadedTable(String uuid, String location, String metadataAddress, String metadata) {}
 
-    /** A file that describes one of the two tables of a topic; empty where there is none. */
-    public Future<Outcome<Optional<ByteBuffer>>> metadata(String topic, String uuid, String name) {
+    /**
+     * A file that describes one of the two tables of a topic; empty where there is none.
+     *
+     * @param authorize fails if the caller may not read this version of the table
+     */
+    public Future<Outcome<Optional<ByteBuffer>>> metadata(
+            String topic, String uuid, String name, Function<TopicTable, Future<?>> authorize) {
         return find(topic)
+                .compose(found -> found instanceof Outcome.Done<Optional<TopicTable>> done
+                                && done.value().isPresent()
+                        ? authorize.apply(done.value().get()).map(found)
+                        : Future.succeededFuture(found))
                 .compose(found -> vertx.executeBlocking(
                         () -> found.map(table -> table.flatMap(tables -> Stream.of(tables.rows(), tables.rejected())
                                 .filter(version -> version.uuid().equals(uuid))

@@ -31,6 +31,7 @@ final class TopicJob {
     private long lagRecords;
     private String trouble = "";
     private final OpenTransactions open = new OpenTransactions();
+    private final SnapshotTime snapshotTime = new SnapshotTime();
 
     TopicJob(TopicRegistration topic, TableSettings settings, long nowNanos) {
         this.topic = topic;
@@ -51,7 +52,13 @@ final class TopicJob {
         return settings;
     }
 
+    SnapshotTime snapshotTime() {
+        return snapshotTime;
+    }
+
     void await(Promise<Void> loaded) {
+        // While the table keeps failing, loads that have timed out would pile up.
+        waiting.removeIf(earlier -> earlier.future().isComplete());
         waiting.add(loaded);
     }
 

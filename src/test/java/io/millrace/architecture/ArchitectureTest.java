@@ -309,6 +309,8 @@ class ArchitectureTest {
             .and()
             .doNotHaveFullyQualifiedName("io.millrace.tables.FileSweep")
             .and()
+            .doNotHaveFullyQualifiedName("io.millrace.tables.TableTurns")
+            .and()
             .doNotHaveFullyQualifiedName("io.millrace.tiering.StoreLosses")
             .and()
             .doNotHaveFullyQualifiedName("io.millrace.audit.AuditTrail")

@@ -328,7 +328,7 @@ class TableRowsIT {
         }
     }
 
-    private static byte[] encoded(Schema schema, Object value) throws IOException {
+    static byte[] encoded(Schema schema, Object value) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         BinaryEncoder encoder = EncoderFactory.get().binaryEncoder(bytes, null);
         new GenericDatumWriter<>(schema).write(value, encoder);

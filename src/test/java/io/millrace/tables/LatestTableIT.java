@@ -17,24 +17,28 @@ import io.millrace.coordinator.table.TopicTable;
 import io.millrace.coordinator.table.Upkeep;
 import io.millrace.table.DataFile;
 import io.millrace.table.NewFiles;
+import io.millrace.table.TableColumns;
 import io.millrace.table.iceberg.Deletes;
 import io.millrace.table.iceberg.OffsetRange;
+import io.millrace.table.iceberg.TableFile;
+import io.millrace.table.iceberg.TableSnapshot;
+import io.millrace.table.iceberg.TableVersion;
+import io.millrace.table.latest.DeleteFiles;
 import io.millrace.table.latest.RowDeletes;
+import io.millrace.table.merge.FileMerge;
 import io.millrace.table.rows.RangeTranslation.Translated;
 import io.millrace.table.rows.RangeTranslator;
 import io.millrace.testkit.DuckDb;
 import io.millrace.testkit.Seeds;
 import java.io.IOException;
-import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -43,7 +47,7 @@ import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tables with one row a key are what a plain map is, after random changes, nulls, merges, compactions of the log and commits that come between. DuckDB
+ * Tables with one row a key are what a plain map is, after random changes, nulls, merges and commits that come between. DuckDB
  * reads the files; it takes away the deleted rows as engines do.
  */
 class LatestTableIT {
@@ -73,10 +77,9 @@ class LatestTableIT {
             log.add(new ArrayList<>());
         }
         try (DuckDb duck = new DuckDb()) {
-            for (int step = 0; step < 40; step++) {
+            for (int step = 0; step < 60; step++) {
                 switch (random.nextInt(6)) {
-                    case 0 -> merge(random);
-                    case 1 -> compact(random);
+                    case 0, 1 -> merge(random);
                     case 2 ->
                         tables.send(new TableCommand.Tidy(TOPIC, new Upkeep(0, 1, 3, 0), -1))
                                 .reply();
@@ -86,8 +89,27 @@ class LatestTableIT {
                     }
                 }
                 assertThat(read(duck)).as("step %d", step).isEqualTo(map);
+                assertMetadataIsExact(table().rows());
             }
         }
+    }
+
+    /** ClickHouse counts rows from the summary, and Polars finds the deletes of a data file by their bounds. */
+    private void assertMetadataIsExact(TableVersion version) {
+        version.current()
+                .map(TableSnapshot::summary)
+                .ifPresent(summary -> assertThat(Long.parseLong(summary.get("total-records"))
+                                - Long.parseLong(summary.get("total-position-deletes")))
+                        .isEqualTo(map.size()));
+        version.currentFiles().stream().filter(TableFile::isDeletes).forEach(file -> {
+            DataFile.ColumnMetrics paths =
+                    Objects.requireNonNull(file.file().metrics().get(TableColumns.DELETED_PATH_ID));
+            assertThat(file.deletes().keySet())
+                    .singleElement()
+                    .satisfies(name -> assertThat(paths.lowerBound())
+                            .isEqualTo(paths.upperBound())
+                            .isEqualTo(UTF_8.encode(PLACE + "/data/" + name)));
+        });
     }
 
     private void change(Random random) {
@@ -132,47 +154,44 @@ class LatestTableIT {
         }
         try (RangeTranslator translation = translate(table, plan)) {
             Translated content = translation.finish();
-            Deletes deletes = search(content, translation).ofNew(table.rows(), PLACE, newFiles());
+            Deletes deletes =
+                    RowDeletes.of(content.files(), translation.latest().orElseThrow(), deletes(table));
             granted(tables.send(new TableCommand.Append(
-                            TOPIC, table.rows().schemas().lastKey(), ranges(plan), content(content, deletes)))
+                            TOPIC, table.rows().schemas().lastKey(), ranges(plan), content(content, deletes), 1))
                     .reply());
         }
     }
 
-    /** Neighbours, however many; at times new records come in between, and then it has to be looked again. */
+    /** Merges any run of files. Sometimes records arrive meanwhile, and sometimes the delete files are rewritten. */
     private void merge(Random random) throws IOException {
         TopicTable table = table();
-        List<CommitFiles> commits = CommitFiles.of(table);
-        if (commits.isEmpty()) {
+        List<TableFile> data = table.rows().currentFilesInOrder().stream()
+                .filter(file -> !file.isDeletes())
+                .toList();
+        if (data.isEmpty()) {
             return;
         }
-        int from = random.nextInt(commits.size());
-        Collection<CommitFiles> chosen = commits.subList(from, from + 1 + random.nextInt(commits.size() - from));
-        Stretch stretch = Stretch.around(table, chosen);
-        try (RangeTranslator translation = translate(table, stretch.ranges())) {
-            Translated content = translation.finish();
-            RowDeletes search = search(content, translation);
-            Deletes deletes = search.ofOld(table.rows(), stretch.order(), stretch.names(), PLACE, newFiles());
-            if (random.nextInt(3) == 0) {
-                change(random);
-                append(table);
-                table = table();
-                deletes = search.ofOld(table.rows(), stretch.order(), stretch.names(), PLACE, newFiles());
-            }
-            long live = content.files().stream().mapToLong(DataFile::rowCount).sum()
-                    - deletes.rows().values().stream()
-                            .mapToLong(Long::longValue)
-                            .sum();
-            assertThat(live).isEqualTo(stretch.liveRows(table));
-            granted(tables.send(new TableCommand.Replace(
-                            TOPIC,
-                            table.rows().schemas().lastKey(),
-                            stretch.names(),
-                            Set.of(),
-                            ranges(stretch.ranges()),
-                            content(content, deletes)))
+        int from = random.nextInt(data.size());
+        List<TableFile> chosen = data.subList(from, from + 1 + random.nextInt(data.size() - from));
+        FileMerge merged = FileMerge.write(
+                table.rows().columns(), chosen, deletes(table)::deletedRows, true, this::part, newFiles());
+        if (random.nextInt(3) == 0) {
+            change(random);
+            append(table);
+        }
+        if (random.nextInt(3) == 0) {
+            granted(tables.send(TableCommand.Replace.merging(
+                            table(),
+                            List.of(),
+                            List.of(),
+                            false,
+                            deletes(table()).split()))
                     .reply());
         }
+        TopicTable after = granted(tables.send(TableCommand.Replace.merging(
+                        table(), merged.inputs(), merged.output(), false, merged.deletesSince(deletes(table()))))
+                .reply());
+        assertThat(after.rows().current().orElseThrow().operation()).isEqualTo(TableSnapshot.Operation.REPLACE);
     }
 
     private RangeTranslator translate(TopicTable table, List<PlannedRange> plan) throws IOException {
@@ -200,16 +219,12 @@ class LatestTableIT {
         return translation;
     }
 
-    private RowDeletes search(Translated content, RangeTranslator translation) {
-        return new RowDeletes(content.files(), translation.latest().orElseThrow(), (name, position, length) -> {
-            byte[] bytes = new byte[length];
-            try (RandomAccessFile file =
-                    new RandomAccessFile(directory.resolve(name).toFile(), "r")) {
-                file.seek(position);
-                file.readFully(bytes);
-            }
-            return ByteBuffer.wrap(bytes);
-        });
+    private DeleteFiles deletes(TopicTable table) {
+        return new DeleteFiles(table.rows(), PLACE, this::part, newFiles());
+    }
+
+    private ByteBuffer part(String name, long position, int length) throws IOException {
+        return ByteBuffer.wrap(Files.readAllBytes(directory.resolve(name))).slice((int) position, length);
     }
 
     private NewFiles newFiles() {
@@ -226,23 +241,8 @@ class LatestTableIT {
     }
 
     private static Content content(Translated content, Deletes deletes) {
-        return new Content(content.columns(), content.files(), content.rejected(), content.reasons(), deletes);
-    }
-
-    /** What is replaced by a later record below the table's end may go, and nulls with all that was before them. */
-    private void compact(Random random) {
-        for (int partition = 0; partition < PARTITIONS; partition++) {
-            TableHead.End end = table().head().ends().get(partition);
-            long clean = end == null ? 0 : end.offset() - random.nextInt(20);
-            TreeMap<String, Change> last = new TreeMap<>();
-            log.get(partition).stream()
-                    .filter(change -> change.offset() < clean)
-                    .forEach(change -> last.put(change.key(), change));
-            boolean hasNulls = random.nextBoolean();
-            log.get(partition)
-                    .removeIf(change -> change.offset() < clean
-                            && (!change.equals(last.get(change.key())) || (!hasNulls && change.value() == null)));
-        }
+        return new Content(
+                content.columns(), content.files(), content.rejected(), content.reasons(), content.schemas(), deletes);
     }
 
     private Map<String, String> read(DuckDb duck) throws Exception {

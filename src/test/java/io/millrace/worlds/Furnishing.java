@@ -167,12 +167,12 @@ final class Furnishing implements AutoCloseable {
         }
     }
 
-    private static UserScramCredentialUpsertion user(String name) {
+    static UserScramCredentialUpsertion user(String name) {
         return new UserScramCredentialUpsertion(
                 name, new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_512, 4_096), World.PASSWORD);
     }
 
-    private static AclBinding rule(
+    static AclBinding rule(
             ResourceType type, String name, PatternType pattern, AclOperation operation, AclPermissionType permission) {
         return new AclBinding(
                 new ResourcePattern(type, name, pattern),

@@ -54,7 +54,14 @@ final class TableDescribeCommand implements Callable<Integer> {
                         column.getJsonArray("from").stream()
                                 .map(String::valueOf)
                                 .collect(Collectors.joining(", "))));
-        columns.print(console);
+        if (table.getBoolean("columns_hidden", false)) {
+            console.say("The columns are hidden: they come from a schema whose subject you may not DESCRIBE.");
+        } else {
+            columns.print(console);
+        }
+        if (!table.getString("note", "").isEmpty()) {
+            console.say(table.getString("note"));
+        }
         rejected(table);
         return ExitCode.OK;
     }
@@ -75,6 +82,10 @@ final class TableDescribeCommand implements Callable<Integer> {
         console.say(Wording.count(table.getLong("rejected"), "record") + " did not fit and are in the table rejected."
                 + name + ". 'millrace table " + (isLatest ? "drop " : "retry ") + name + "' "
                 + (isLatest ? "has the table made anew." : "translates them again."));
+        if (table.getBoolean("reasons_hidden", false)) {
+            console.say(
+                    "The reasons quote records and schemas. To see them you need READ on the topic and DESCRIBE on its subjects.");
+        }
         table.getJsonArray("reasons").stream()
                 .limit(REASONS)
                 .map(JsonObject.class::cast)

@@ -5,29 +5,19 @@ import io.millrace.coordinator.table.TableCommand.Append;
 import io.millrace.coordinator.table.TableCommand.Content;
 import io.millrace.coordinator.table.TableCommand.Replace;
 import io.millrace.coordinator.table.TableHead.End;
-import io.millrace.table.DataFile;
 import io.millrace.table.TableColumns;
 import io.millrace.table.iceberg.Deletes;
 import io.millrace.table.iceberg.OffsetRange;
-import io.millrace.table.iceberg.TableFile;
-import io.millrace.table.iceberg.TableSnapshot;
-import io.millrace.table.iceberg.TableSnapshot.Operation;
 import io.millrace.table.iceberg.TableVersion;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /** One change to a topic's tables, as events. Confined to its turn. */
 final class TableCommit {
-    /** So many files can take the place of those of one commit. */
-    private static final int ORDER_BITS = 20;
-
     private final Turn<TableEvent> turn;
     private final TopicTable table;
 
@@ -59,9 +49,12 @@ final class TableCommit {
         if (outdated.isPresent()) {
             return outdated;
         }
-        write(Operation.APPEND, append.content(), append.ranges(), Set.of(), Set.of());
+        write(append.content(), append.ranges(), Set.of(), Set.of(), append.timestampMs());
         turn.emit(new TableEvent.TopicSet(
-                table.topic(), head.losing(lost, ends, turn.nowMs()).endingAt(ends, turn.nowMs())));
+                table.topic(),
+                head.losing(lost, ends, turn.nowMs())
+                        .endingAt(ends, turn.nowMs())
+                        .using(append.content().schemas())));
         return Optional.empty();
     }
 
@@ -85,10 +78,18 @@ final class TableCommit {
     }
 
     /** Gives a table without rows other columns. */
-    void expect(int basis, TableColumns columns) {
+    void expect(TableCommand.Expect expect) {
         if (table.rows().snapshots().isEmpty()
-                && basis == table.rows().schemas().lastKey()) {
-            schemaId(columns);
+                && expect.basis() == table.rows().schemas().lastKey()) {
+            schemaId(expect.columns());
+            use(expect.schemas());
+        }
+    }
+
+    private void use(Set<String> schemas) {
+        TableHead head = table.head().using(schemas);
+        if (!head.equals(table.head())) {
+            turn.emit(new TableEvent.TopicSet(table.topic(), head));
         }
     }
 
@@ -100,7 +101,8 @@ final class TableCommit {
         }
         Optional<String> outdated = outdated(replace.basis(), replace.content());
         if (outdated.isEmpty()) {
-            write(Operation.REPLACE, replace.content(), replace.ranges(), replace.rows(), replace.rejected());
+            write(replace.content(), replace.ranges(), replace.rows(), replace.rejected(), turn.nowMs());
+            use(replace.content().schemas());
         }
         return outdated;
     }
@@ -124,24 +126,18 @@ final class TableCommit {
     }
 
     private void write(
-            Operation operation,
-            Content content,
-            List<OffsetRange> ranges,
-            Set<String> oldRows,
-            Set<String> oldRejected) {
+            Content content, List<OffsetRange> ranges, Set<String> oldRows, Set<String> oldRejected, long timestampMs) {
         // Only rows need columns.
         int schemaId = content.rows().isEmpty() ? table.rows().schemas().lastKey() : schemaId(content.columns());
-        Deletes deletes = content.deletes();
-        change(table.rows(), operation, schemaId, content.rows(), ranges, Map.of(), oldRows, deletes);
-        change(
-                table.rejected(),
-                operation,
-                TableVersion.FIRST_SCHEMA,
-                content.rejected(),
-                ranges,
-                content.reasons(),
-                oldRejected,
-                null);
+        new SnapshotChange(table.topic(), table.rows(), schemaId, ranges)
+                .remove(oldRows)
+                .add(content.rows(), Map.of())
+                .delete(content.deletes())
+                .emit(turn, timestampMs);
+        new SnapshotChange(table.topic(), table.rejected(), TableVersion.FIRST_SCHEMA, ranges)
+                .remove(oldRejected)
+                .add(content.rejected(), content.reasons())
+                .emit(turn, timestampMs);
     }
 
     private int schemaId(TableColumns columns) {
@@ -151,57 +147,5 @@ final class TableCommit {
         }
         turn.emit(new TableEvent.ColumnsSet(table.rows().uuid(), last + 1, columns));
         return last + 1;
-    }
-
-    /** A snapshot with some files more and some less; none where nothing changes. */
-    void change(
-            TableVersion version,
-            Operation operation,
-            int schemaId,
-            List<DataFile> added,
-            List<OffsetRange> ranges,
-            Map<String, Long> reasons,
-            Set<String> removed,
-            @Nullable Deletes deletes) {
-        DataFile deletesFile = deletes == null ? null : deletes.file();
-        if (added.isEmpty() && removed.isEmpty() && deletesFile == null) {
-            return;
-        }
-        long sequence = version.newest() + 1;
-        long order = deletes == null || deletes.order() < 0 ? sequence << ORDER_BITS : deletes.order() + 1;
-        List<TableFile> files = new ArrayList<>();
-        for (DataFile file : added) {
-            // Of several files the first one has them all: they are only ever added up.
-            Map<String, Long> own = files.isEmpty() ? reasons : Map.of();
-            files.add(new TableFile(file, schemaId, ranges, own, sequence, 0, order++, Map.of()));
-        }
-        if (deletes != null && deletesFile != null) {
-            files.add(new TableFile(deletesFile, schemaId, ranges, Map.of(), sequence, 0, order, deletes.rows()));
-        }
-        List<TableFile> gone = gone(version, removed);
-        gone.forEach(file ->
-                turn.emit(new TableEvent.FileSet(version.uuid(), file.file().name(), file.removedBy(sequence))));
-        files.forEach(file ->
-                turn.emit(new TableEvent.FileSet(version.uuid(), file.file().name(), file)));
-        boolean isMore = operation == Operation.APPEND && deletesFile != null;
-        Map<String, String> summary = SnapshotSummary.of(version, files, gone, table.topic(), ranges);
-        turn.emit(new TableEvent.SnapshotSet(
-                version.uuid(),
-                sequence,
-                new TableSnapshot(
-                        sequence, turn.nowMs(), isMore ? Operation.OVERWRITE : operation, schemaId, summary, 0)));
-    }
-
-    /** The files to be removed, and those that delete rows of no other ones. */
-    private static List<TableFile> gone(TableVersion version, Set<String> removed) {
-        Set<String> left = version.currentFiles().stream()
-                .map(file -> file.file().name())
-                .filter(name -> !removed.contains(name))
-                .collect(Collectors.toSet());
-        return version.currentFiles().stream()
-                .filter(file -> !left.contains(file.file().name())
-                        || (file.isDeletes()
-                                && Collections.disjoint(file.deletes().keySet(), left)))
-                .toList();
     }
 }

@@ -24,6 +24,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -31,6 +32,9 @@ import java.util.TreeMap;
  * then; whoever was replaced meanwhile, or comes twice, is refused, and its files are nobody's. All of its state is durable.
  */
 public final class TableCoordinator implements Coordinator<TableEvent> {
+    /** Tables outlive their topics, so the limits on topics do not bound them. */
+    static final int MAX_TABLES = 500;
+
     private final Map<TopicId, TableHead> topics = new HashMap<>();
     private final Map<String, TableBook> books = new HashMap<>();
 
@@ -56,7 +60,7 @@ public final class TableCoordinator implements Coordinator<TableEvent> {
             });
         } else if (command instanceof Expect expect) {
             return (R) changed(turn, expect.topic(), commit -> {
-                commit.expect(expect.basis(), expect.columns());
+                commit.expect(expect);
                 return Optional.empty();
             });
         } else if (command instanceof Replace replace) {
@@ -102,6 +106,14 @@ public final class TableCoordinator implements Coordinator<TableEvent> {
                             + begin.name());
         }
         if (!topics.containsKey(begin.topic())) {
+            if (topics.size() >= MAX_TABLES) {
+                return Outcome.refused(
+                        Reason.INVALID_REQUEST,
+                        "The table " + begin.name()
+                                + " cannot be created: its partition of __tables already has the maximum of "
+                                + MAX_TABLES
+                                + " tables. Drop tables that are no longer needed: millrace table drop NAME");
+            }
             turn.emit(new TableEvent.TopicSet(
                     begin.topic(),
                     new TableHead(
@@ -113,7 +125,8 @@ public final class TableCoordinator implements Coordinator<TableEvent> {
                             0,
                             0,
                             begin.isLatest(),
-                            new TreeMap<>())));
+                            new TreeMap<>(),
+                            Set.of())));
             turn.emit(new TableEvent.ColumnsSet(begin.rowsId(), TableVersion.FIRST_SCHEMA, TableColumns.FIRST));
             turn.emit(new TableEvent.ColumnsSet(begin.rejectedId(), TableVersion.FIRST_SCHEMA, TableColumns.REJECTED));
         }

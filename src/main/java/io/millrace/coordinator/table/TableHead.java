@@ -1,6 +1,8 @@
 package io.millrace.coordinator.table;
 
+import io.millrace.table.SourceSchemas;
 import java.util.Collections;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -16,6 +18,7 @@ import java.util.TreeMap;
  * @param lostMs when such records were last found missing; 0 for never
  * @param isLatest whether it has one row for each key, and not one for each record; it holds for the table's life
  * @param ends where the table ends, by partition; none for partitions of which it has nothing yet
+ * @param schemas see {@link SourceSchemas}
  */
 public record TableHead(
         String name,
@@ -26,14 +29,31 @@ public record TableHead(
         long lostOffsets,
         long lostMs,
         boolean isLatest,
-        SortedMap<Integer, End> ends) {
+        SortedMap<Integer, End> ends,
+        Set<String> schemas) {
     public TableHead {
         ends = Collections.unmodifiableSortedMap(new TreeMap<>(ends));
+        schemas = Set.copyOf(schemas);
+    }
+
+    /** The same with more source schemas. */
+    TableHead using(Set<String> more) {
+        return new TableHead(
+                name,
+                rows,
+                rejected,
+                createdMs,
+                committedMs,
+                lostOffsets,
+                lostMs,
+                isLatest,
+                ends,
+                SourceSchemas.union(schemas, more));
     }
 
     /** The same with another end. */
     TableHead endingAt(SortedMap<Integer, End> nowEnds, long nowMs) {
-        return new TableHead(name, rows, rejected, createdMs, nowMs, lostOffsets, lostMs, isLatest, nowEnds);
+        return new TableHead(name, rows, rejected, createdMs, nowMs, lostOffsets, lostMs, isLatest, nowEnds, schemas);
     }
 
     /** The same, ending behind records that are gone. */
@@ -47,7 +67,8 @@ public record TableHead(
                 lostOffsets + offsets,
                 offsets > 0 ? nowMs : lostMs,
                 isLatest,
-                nowEnds);
+                nowEnds,
+                schemas);
     }
 
     /**

@@ -7,8 +7,10 @@ import io.millrace.coordinator.table.TableHead.End;
 import io.millrace.table.iceberg.TableSnapshot;
 import io.millrace.table.iceberg.TableSnapshot.Operation;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Heads and snapshots of tables as JSON, both ways. Stateless. */
@@ -25,6 +27,7 @@ final class TableJson {
                 .put("lost_offsets", head.lostOffsets())
                 .put("lost_ms", head.lostMs())
                 .put("latest", head.isLatest());
+        head.schemas().stream().sorted().forEach(json.putArray("schemas")::add);
         ObjectNode ends = json.putObject("ends");
         head.ends()
                 .forEach((partition, end) -> ends.putObject(partition.toString())
@@ -42,6 +45,8 @@ final class TableJson {
                         new End(
                                 end.getValue().path("offset").longValue(),
                                 end.getValue().path("epoch").asInt(-1))));
+        Set<String> schemas = new HashSet<>();
+        json.path("schemas").forEach(schema -> schemas.add(schema.asText()));
         return new TableHead(
                 json.path("name").asText(),
                 json.path("rows").asText(),
@@ -51,7 +56,8 @@ final class TableJson {
                 json.path("lost_offsets").longValue(),
                 json.path("lost_ms").longValue(),
                 json.path("latest").booleanValue(),
-                ends);
+                ends,
+                schemas);
     }
 
     static ObjectNode snapshot(TableSnapshot snapshot) {

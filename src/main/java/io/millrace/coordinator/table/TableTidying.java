@@ -4,10 +4,9 @@ import io.millrace.coordinator.Turn;
 import io.millrace.coordinator.table.TableCommand.Tidy;
 import io.millrace.table.iceberg.TableFile;
 import io.millrace.table.iceberg.TableSnapshot;
-import io.millrace.table.iceberg.TableSnapshot.Operation;
 import io.millrace.table.iceberg.TableVersion;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -15,6 +14,7 @@ import java.util.stream.Stream;
 /** Has snapshots expire, rows go by their age, and forgets files that nobody can read any more. Confined to its turn. */
 final class TableTidying {
     private static final long MICROS_PER_MS = 1_000;
+    private static final int EMPTY_TABLE_SCHEMAS = 10;
 
     private final Turn<TableEvent> turn;
     private final TableCommit commit;
@@ -28,7 +28,7 @@ final class TableTidying {
         for (TableVersion version :
                 List.of(commit.table().rows(), commit.table().rejected())) {
             expire(version, tidy.upkeep(), tidy.retentionMs() >= 0);
-            forget(version, turn.nowMs() - tidy.upkeep().graceMs());
+            forget(version, tidy.upkeep());
             if (tidy.retentionMs() >= 0) {
                 drop(version, (turn.nowMs() - tidy.retentionMs()) * MICROS_PER_MS);
             }
@@ -50,17 +50,28 @@ final class TableTidying {
         }
     }
 
-    private void forget(TableVersion version, long expiredBeforeMs) {
-        List<TableSnapshot> left = version.snapshots().stream()
-                .filter(snapshot -> !snapshot.isExpired() || snapshot.expiredMs() > expiredBeforeMs)
-                .toList();
-        if (left.isEmpty()) {
+    private void forget(TableVersion version, Upkeep upkeep) {
+        String uuid = version.uuid();
+        List<TableSnapshot> all = version.snapshots();
+        if (all.isEmpty()) {
+            // Each newly registered schema gives an empty table other columns.
+            version.schemas()
+                    .headMap(version.schemas().lastKey() - EMPTY_TABLE_SCHEMAS + 1)
+                    .keySet()
+                    .forEach(schema -> turn.emit(new TableEvent.ColumnsSet(uuid, schema, null)));
             return;
         }
-        String uuid = version.uuid();
-        version.snapshots().stream()
-                .filter(snapshot -> !left.contains(snapshot))
-                .forEach(snapshot -> turn.emit(new TableEvent.SnapshotSet(uuid, snapshot.sequence(), null)));
+        long expiredBeforeMs = turn.nowMs() - upkeep.graceMs();
+        List<TableSnapshot> left = new ArrayList<>();
+        for (int index = 0; index < all.size(); index++) {
+            TableSnapshot snapshot = all.get(index);
+            boolean isSurplus = all.size() - index > upkeep.mostKept();
+            if (isSurplus || (snapshot.isExpired() && snapshot.expiredMs() <= expiredBeforeMs)) {
+                turn.emit(new TableEvent.SnapshotSet(uuid, snapshot.sequence(), null));
+            } else {
+                left.add(snapshot);
+            }
+        }
         long oldest = left.get(0).sequence();
         List<TableFile> files = version.files().stream()
                 .filter(file -> file.isCurrent() || file.removedSequence() > oldest)
@@ -84,7 +95,8 @@ final class TableTidying {
                 .filter(file -> file.file().newestMicros() < beforeMicros)
                 .map(file -> file.file().name())
                 .collect(Collectors.toSet());
-        commit.change(
-                version, Operation.DELETE, version.schemas().lastKey(), List.of(), List.of(), Map.of(), old, null);
+        new SnapshotChange(commit.table().topic(), version, version.schemas().lastKey(), List.of())
+                .remove(old)
+                .emit(turn, turn.nowMs());
     }
 }

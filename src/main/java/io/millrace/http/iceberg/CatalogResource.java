@@ -14,10 +14,10 @@ import io.millrace.http.Right;
 import io.millrace.http.RouteTable;
 import io.millrace.http.cluster.EveryNode;
 import io.millrace.http.cluster.ForwardedRequests;
+import io.millrace.http.iceberg.FileKeys.FileKey;
 import io.millrace.http.iceberg.TableNames.Meant;
 import io.millrace.security.access.Operation;
 import io.millrace.tables.Tables;
-import io.millrace.tables.Tables.LoadedTable;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -61,6 +61,7 @@ public final class CatalogResource {
     private final ClusterView cluster;
     private final TableNames names;
     private final TableKeys keys;
+    private final TableSchemaAccess schemas;
     private final Answerers load;
     private final Answerers renew;
 
@@ -68,7 +69,13 @@ public final class CatalogResource {
     private record Answerers(ApiHandler rows, ApiHandler rejected) {}
 
     public CatalogResource(
-            Tables tables, ClusterView cluster, ForwardedRequests forwarded, EveryNode nodes, TableKeys keys) {
+            Tables tables,
+            ClusterView cluster,
+            ForwardedRequests forwarded,
+            EveryNode nodes,
+            TableKeys keys,
+            TableSchemaAccess schemas) {
+        this.schemas = schemas;
         this.tables = tables;
         this.cluster = cluster;
         this.names = new TableNames(cluster, nodes, LIST);
@@ -103,9 +110,19 @@ public final class CatalogResource {
                         "pageToken",
                         "pageSize")
                 .inCatalog()
-                .get(TABLE, Needs.ASKED_BY_RESOURCE, request -> of(request, Operation.READ, load), "snapshots")
+                .get(
+                        TABLE,
+                        Needs.ASKED_BY_RESOURCE,
+                        request -> of(request, Operation.READ, load),
+                        "snapshots",
+                        "referenced-by")
                 .inCatalog()
-                .get(KEY, Needs.ASKED_BY_RESOURCE, request -> of(request, Operation.READ, renew), "planId")
+                .get(
+                        KEY,
+                        Needs.ASKED_BY_RESOURCE,
+                        request -> of(request, Operation.READ, renew),
+                        "planId",
+                        "referenced-by")
                 .inCatalog()
                 .head(TABLE, Needs.ASKED_BY_RESOURCE, request -> of(request, Operation.DESCRIBE, load))
                 .inCatalog();
@@ -177,26 +194,34 @@ public final class CatalogResource {
                 .filter(registered -> !isHead)
                 .map(registered -> tables.findFresh(registered.id(), meant.topic()))
                 .orElseGet(() -> tables.find(meant.topic()))
-                .map(found -> loaded(request, meant, found))
-                .compose(table -> isHead
-                        ? Future.succeededFuture(ApiReply.noContent())
-                        : keys.make(
-                                        meant.topic(),
-                                        table.uuid(),
-                                        request.rights().caller())
-                                .map(key -> LoadAnswer.of(request, table, key, meant.path() + "/credentials")));
+                .map(found -> existing(request, meant, found))
+                .compose(table -> {
+                    if (isHead) {
+                        return Future.succeededFuture(ApiReply.noContent());
+                    }
+                    return key(request, meant, table)
+                            .map(key -> LoadAnswer.of(
+                                    request, tables.load(table, isRejected), key, meant.path() + "/credentials"));
+                });
+    }
+
+    private Future<FileKey> key(ApiRequest request, Meant meant, TopicTable table) {
+        String uuid = (meant.isRejected() ? table.rejected() : table.rows()).uuid();
+        return schemas.require(request.rights(), table)
+                .compose(allowed -> keys.make(
+                        meant.topic(), uuid, request.rights().caller(), holder -> schemas.allows(holder, table)));
     }
 
     private Future<ApiReply> renewHere(ApiRequest request, boolean isRejected) {
         Meant meant = new Meant(request.pathParameter("table"), isRejected);
         return tables.find(meant.topic())
-                .map(found -> loaded(request, meant, found))
-                .compose(table -> keys.make(
-                                meant.topic(), table.uuid(), request.rights().caller())
-                        .map(key -> LoadAnswer.of(key, table.location())));
+                .map(found -> existing(request, meant, found))
+                .compose(table -> key(request, meant, table)
+                        .map(key -> LoadAnswer.of(
+                                key, tables.load(table, isRejected).location())));
     }
 
-    private LoadedTable loaded(ApiRequest request, Meant meant, Outcome<Optional<TopicTable>> found) {
+    private TopicTable existing(ApiRequest request, Meant meant, Outcome<Optional<TopicTable>> found) {
         if (found instanceof Outcome.Refused<Optional<TopicTable>> refused) {
             throw new RequestRefused(
                     ProblemCode.NO_COORDINATOR, refused.refusal().message());
@@ -205,7 +230,7 @@ public final class CatalogResource {
                 .value()
                 .orElseThrow(() -> new RequestRefused(missing(request, meant)));
         requireLiving(meant.topic(), table);
-        return tables.load(table, meant.isRejected());
+        return table;
     }
 
     /** Rows of a deleted topic must not pass for those of the one that has its name now. */

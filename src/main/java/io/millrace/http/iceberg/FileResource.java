@@ -8,7 +8,9 @@ import io.millrace.http.HttpMemory;
 import io.millrace.http.Needs;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRefused;
+import io.millrace.http.Rights;
 import io.millrace.http.RouteTable;
+import io.millrace.http.access.CallerHeaders;
 import io.millrace.http.cluster.ForwardedRequests;
 import io.millrace.tables.DataFiles;
 import io.millrace.tables.Tables;
@@ -18,6 +20,7 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
 import java.nio.ByteBuffer;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
@@ -36,10 +39,17 @@ public final class FileResource {
     private final DataFiles files;
     private final HttpMemory memory;
     private final TableKeys keys;
+    private final TableSchemaAccess schemas;
     private final ApiHandler metadata;
 
     public FileResource(
-            Tables tables, DataFiles files, ForwardedRequests forwarded, HttpMemory memory, TableKeys keys) {
+            Tables tables,
+            DataFiles files,
+            ForwardedRequests forwarded,
+            HttpMemory memory,
+            TableKeys keys,
+            TableSchemaAccess schemas) {
+        this.schemas = schemas;
         this.tables = tables;
         this.files = files;
         this.memory = memory;
@@ -56,30 +66,42 @@ public final class FileResource {
         HttpServerRequest request = context.request();
         request.pause();
         keys.require(request, context.pathParam("topic"), context.pathParam("table"))
-                .compose(granted -> source(context))
+                .compose(holder -> source(context, holder))
                 .compose(source -> new FileAnswer(request, memory, source).send())
                 .onFailure(failure -> FileErrors.answer(request, failure));
     }
 
-    private Future<FileSource> source(RoutingContext context) {
+    private Future<FileSource> source(RoutingContext context, Rights holder) {
         String table = context.pathParam("table");
         String file = context.pathParam("file");
         return switch (context.pathParam("folder")) {
             case "data" -> Future.succeededFuture((position, maxBytes) -> files.read(table, file, position, maxBytes));
             case "metadata" ->
                 metadata.handle(new ApiRequest(
-                                HttpMethod.GET,
-                                context.request().path(),
-                                context.pathParams(),
-                                Map.of(),
-                                Map.of(),
-                                Buffer.buffer()))
+                                        HttpMethod.GET,
+                                        context.request().path(),
+                                        context.pathParams(),
+                                        Map.of(),
+                                        callerHeaders(holder),
+                                        Buffer.buffer())
+                                .by(holder))
                         .map(FileResource::found);
             default -> Future.failedFuture(missing(file));
         };
     }
 
+    /** The coordinator may be another node, which learns the caller from these. */
+    private static Map<String, String> callerHeaders(Rights holder) {
+        Map<String, String> headers = new HashMap<>();
+        CallerHeaders.write(holder.caller(), headers);
+        return headers;
+    }
+
     private static FileSource found(ApiReply reply) {
+        if (reply.status() == ProblemCode.NOT_ALLOWED.status()) {
+            throw new RequestRefused(
+                    ProblemCode.NOT_ALLOWED, "The key does not cover the schemas of the table. Load the table again.");
+        }
         if (reply.status() != 200) {
             throw reply.status() == ProblemCode.TABLE_NOT_FOUND.status()
                     ? missing("")
@@ -103,7 +125,10 @@ public final class FileResource {
 
     private Future<ApiReply> metadataHere(ApiRequest request) {
         return tables.metadata(
-                        request.pathParameter("topic"), request.pathParameter("table"), request.pathParameter("file"))
+                        request.pathParameter("topic"),
+                        request.pathParameter("table"),
+                        request.pathParameter("file"),
+                        table -> schemas.require(request.rights(), table))
                 .map(outcome -> {
                     if (outcome instanceof Outcome.Refused<Optional<ByteBuffer>> refused) {
                         throw new RequestRefused(

@@ -16,6 +16,7 @@ import io.vertx.core.Future;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -43,28 +44,35 @@ public final class TableKeys {
         this.clock = clock;
     }
 
-    /** For who may read the topic now. */
-    Future<FileKey> make(String topic, String table, Caller who) {
-        return secret.get()
-                .map(shared -> new FileKeys(shared)
-                        .make(new FileKeys.Use(topic, table, holder(who, reading(topic))), clock.nowMs() + LIFE_MS));
+    /**
+     * For a user who may read the table now.
+     *
+     * @param seesSchemas whether some permissions cover the schemas of the table
+     */
+    Future<FileKey> make(String topic, String table, Caller who, Function<Rights, Future<Boolean>> seesSchemas) {
+        return holder(who, reading(topic), seesSchemas)
+                .compose(holder -> secret.get()
+                        .map(shared -> new FileKeys(shared)
+                                .make(new FileKeys.Use(topic, table, holder), clock.nowMs() + LIFE_MS)));
     }
 
-    /** With the one group that gives the right, if one does: the name of a key goes with every request. */
-    private Caller holder(Caller who, Right right) {
-        return Stream.concat(Stream.of(Set.<String>of()), who.groups().stream().map(Set::of))
+    /** With the one group that gives the permissions, if one does: the name of a key goes with every request. */
+    private Future<Caller> holder(Caller who, Right right, Function<Rights, Future<Boolean>> seesSchemas) {
+        Caller narrowed = Stream.concat(
+                        Stream.of(Set.<String>of()), who.groups().stream().map(Set::of))
                 .map(groups -> new Caller(who.principal(), who.host(), groups))
                 .filter(one -> Rights.of(one, control).have(right))
                 .findFirst()
                 .orElse(who);
+        return seesSchemas.apply(Rights.of(narrowed, control)).map(isEnough -> isEnough ? narrowed : who);
     }
 
     private static Right reading(String topic) {
         return Right.onTopic(Operation.READ, topic);
     }
 
-    /** Fails with a sentence where a request has no key that opens the table now. */
-    Future<Void> require(HttpServerRequest request, String topic, String table) {
+    /** Returns the permissions of the key's holder. Fails if the request has no key that opens the table now. */
+    Future<Rights> require(HttpServerRequest request, String topic, String table) {
         return secret.get().map(shared -> {
             SignedRequest signed = SignedRequest.of(request)
                     .orElseThrow(
@@ -77,9 +85,10 @@ public final class TableKeys {
                 throw refused(
                         "The signature is not that of the key. A proxy in between may have changed the request: it must keep the header Host.");
             }
-            Rights.of(holder, control).require(reading(topic));
+            Rights rights = Rights.of(holder, control);
+            rights.require(reading(topic));
             Problems.requireNone(doubt.get());
-            return null;
+            return rights;
         });
     }
 

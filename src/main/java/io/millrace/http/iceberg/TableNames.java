@@ -1,6 +1,7 @@
 package io.millrace.http.iceberg;
 
 import io.millrace.cluster.ClusterView;
+import io.millrace.config.TableSettings;
 import io.millrace.coordinator.table.TopicTable;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.ProblemCode;
@@ -9,6 +10,8 @@ import io.millrace.http.cluster.EveryNode;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -24,6 +27,26 @@ final class TableNames {
     static final String REJECTED = "rejected";
 
     static final List<String> NAMESPACES = List.of(TOPICS, REJECTED);
+    /** Engines derive these from a table, as in {@code orders.snapshots}, after the catalog has answered that there is no such table. */
+    private static final Set<String> METADATA_TABLES = Set.of(
+            "entries",
+            "files",
+            "data_files",
+            "delete_files",
+            "history",
+            "metadata_log_entries",
+            "snapshots",
+            "refs",
+            "manifests",
+            "partitions",
+            "all_data_files",
+            "all_delete_files",
+            "all_files",
+            "all_manifests",
+            "all_entries",
+            "position_deletes",
+            "changes");
+
     /** What clients put between the levels of a namespace. */
     private static final char LEVEL = '\u001F';
 
@@ -67,6 +90,10 @@ final class TableNames {
 
     /** The table that a request names. */
     Future<Meant> meant(ApiRequest request) {
+        Optional<Meant> dotted = dotted(request);
+        if (dotted.isPresent()) {
+            return Future.succeededFuture(dotted.get());
+        }
         // Clients look for orders.snapshots as a table in a namespace first, and go on when it is the table that is
         // missing.
         boolean isRejected = namespace(request, ProblemCode.TABLE_NOT_FOUND).equals(REJECTED);
@@ -80,11 +107,27 @@ final class TableNames {
                         : new Meant(name.substring(0, name.length() - TopicTable.REJECTED.length()), true));
     }
 
+    /** Clients that split {@code topics.shop.orders} at every dot request the table {@code orders} in the namespace {@code topics.shop}. */
+    private Optional<Meant> dotted(ApiRequest request) {
+        String[] levels = request.pathParameter("namespace").replace(LEVEL, '.').split("\\.", 2);
+        if (levels.length < 2 || !NAMESPACES.contains(levels[0])) {
+            return Optional.empty();
+        }
+        String last = request.pathParameter("table");
+        String topic = levels[1] + "." + last;
+        boolean isMetadataTable = METADATA_TABLES.contains(last.toLowerCase(Locale.ROOT))
+                && isWanted(levels[1])
+                && request.rights().seeTopic(levels[1]);
+        return isMetadataTable || !request.rights().seeTopic(topic)
+                ? Optional.empty()
+                : Optional.of(new Meant(topic, levels[0].equals(REJECTED)));
+    }
+
     /** Whether a topic is to be a table. */
     boolean isWanted(String topic) {
         return cluster.image()
                 .topic(topic)
-                .filter(found -> "true".equals(found.overrides().get("table.enable")))
+                .filter(found -> TableSettings.isEnabled(found.overrides()))
                 .isPresent();
     }
 

@@ -2,6 +2,7 @@ package io.millrace.http.iceberg;
 
 import io.millrace.cluster.ClusterView;
 import io.millrace.cluster.TopicRegistration;
+import io.millrace.config.TableSettings;
 import io.millrace.coordinator.table.TopicTable;
 import io.millrace.http.ApiHandler;
 import io.millrace.http.ApiReply;
@@ -37,9 +38,16 @@ public final class TableResource {
     private final ClusterView cluster;
     private final ForwardedRequests forwarded;
     private final EveryNode nodes;
+    private final TableSchemaAccess schemas;
 
     public TableResource(
-            Vertx vertx, Tables tables, ClusterView cluster, ForwardedRequests forwarded, EveryNode nodes) {
+            Vertx vertx,
+            Tables tables,
+            ClusterView cluster,
+            ForwardedRequests forwarded,
+            EveryNode nodes,
+            TableSchemaAccess schemas) {
+        this.schemas = schemas;
         this.vertx = vertx;
         this.tables = tables;
         this.cluster = cluster;
@@ -118,8 +126,10 @@ public final class TableResource {
     }
 
     private Future<ApiReply> view(TopicTable table, ApiRequest request) {
-        return Future.succeededFuture(ApiReply.json(TableView.whole(
-                table, standing(table), tables.load(table, false).metadataAddress())));
+        boolean mayRead = request.rights().mayRead(table.head().name());
+        return schemas.allows(request.rights(), table)
+                .map(seesSchemas -> ApiReply.json(TableView.whole(
+                        table, standing(table), tables.load(table, false).metadataAddress(), seesSchemas, mayRead)));
     }
 
     private Future<ApiReply> retry(TopicTable table, ApiRequest request) {
@@ -168,7 +178,7 @@ public final class TableResource {
     private boolean isStillWanted(TopicTable table) {
         return cluster.image()
                 .topic(table.topic())
-                .filter(topic -> "true".equals(topic.overrides().get("table.enable")))
+                .filter(topic -> TableSettings.isEnabled(topic.overrides()))
                 .isPresent();
     }
 }

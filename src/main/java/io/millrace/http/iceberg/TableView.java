@@ -6,6 +6,7 @@ import io.millrace.table.Column;
 import io.millrace.table.ColumnsJson;
 import io.millrace.table.DataFile;
 import io.millrace.table.TableColumns;
+import io.millrace.table.iceberg.TableFile;
 import io.millrace.table.iceberg.TableSnapshot;
 import io.millrace.table.iceberg.TableVersion;
 import io.millrace.tables.TableStanding;
@@ -29,7 +30,7 @@ final class TableView {
         return new JsonObject()
                 .put("name", table.head().name())
                 .put("mode", table.head().isLatest() ? "latest" : "all")
-                .put("rows", rows(table.rows()))
+                .put("rows", TableFile.liveRows(table.rows().currentFiles()))
                 .put("bytes", sum(table.rows(), DataFile::sizeBytes))
                 .put("files", table.rows().currentFiles().size())
                 .put("rejected", sum(table.rejected(), DataFile::rowCount))
@@ -41,26 +42,20 @@ final class TableView {
                 .put("created_ms", table.head().createdMs());
     }
 
-    /** Files that delete rows may name some that are gone meanwhile. */
-    private static long rows(TableVersion version) {
-        Map<String, Long> rows = new HashMap<>();
-        version.currentFiles().stream()
-                .filter(file -> !file.isDeletes())
-                .forEach(file -> rows.put(file.file().name(), file.file().rowCount()));
-        version.currentFiles()
-                .forEach(file -> file.deletes()
-                        .forEach((name, deleted) -> rows.computeIfPresent(name, (known, left) -> left - deleted)));
-        return rows.values().stream().mapToLong(Long::longValue).sum();
-    }
-
     private static long sum(TableVersion version, ToLongFunction<DataFile> figure) {
         return version.currentFiles().stream()
                 .mapToLong(file -> figure.applyAsLong(file.file()))
                 .sum();
     }
 
-    /** All there is to say. */
-    static JsonObject whole(TopicTable table, TableStanding standing, String metadataAddress) {
+    /** The details of a table. Columns reveal schemas; rejection reasons reveal schemas and quote records. */
+    static JsonObject whole(
+            TopicTable table,
+            TableStanding standing,
+            String metadataAddress,
+            boolean seesSchemas,
+            boolean seesRecords) {
+        boolean seesReasons = seesSchemas && seesRecords;
         JsonArray partitions = new JsonArray();
         table.head()
                 .ends()
@@ -70,9 +65,26 @@ final class TableView {
                 .put("lost_ms", table.head().lostMs())
                 .put("metadata_location", metadataAddress)
                 .put("partitions", partitions)
-                .put("columns", columns(table.rows().columns()))
+                .put("columns", seesSchemas ? columns(table.rows().columns()) : new JsonArray())
+                .put("columns_hidden", !seesSchemas)
+                .put("note", seesSchemas ? note(table.rows().columns()) : "")
                 .put("snapshots", snapshots(table.rows()))
-                .put("reasons", reasons(table.rejected()));
+                .put("reasons", seesReasons ? reasons(table.rejected()) : new JsonArray())
+                .put("reasons_hidden", !seesReasons);
+    }
+
+    /** Explains the nulls in a table that has records both with and without a schema. */
+    private static String note(TableColumns columns) {
+        boolean hasFields = columns.columns().stream()
+                .flatMap(column -> column.sources().stream())
+                .anyMatch(source -> source.startsWith(Column.field("")));
+        return columns.columns().stream()
+                .filter(column -> hasFields && column.sources().contains("value"))
+                .findFirst()
+                .map(
+                        column -> "Records without a schema ID are in the column " + column.name()
+                                + ", and their other columns are null. To read new ones with a schema, set value.schema.subject on the topic.")
+                .orElse("");
     }
 
     /** Why records are in the other table, the most frequent first. */
@@ -131,7 +143,7 @@ final class TableView {
             JsonObject summary = new JsonObject();
             snapshot.summary().forEach(summary::put);
             found.add(new JsonObject()
-                    .put("id", snapshot.sequence())
+                    .put("id", version.snapshotId(snapshot.sequence()))
                     .put("time_ms", snapshot.timestampMs())
                     .put("operation", snapshot.operation().name().toLowerCase(Locale.ROOT))
                     .put("summary", summary));

@@ -175,7 +175,7 @@ final class ApiDispatch {
 
     private Future<ApiReply> call(
             RoutingContext context, Route route, Dialect dialect, Buffer body, Delivery delivery) {
-        if (!route.isOfRegistry()) {
+        if (!route.ignoresUnknownParameters()) {
             RequestReading.checkQuery(context.queryParams(), route.query());
         }
         ApiRequest read = delivery.begin(

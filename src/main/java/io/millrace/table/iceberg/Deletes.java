@@ -2,18 +2,18 @@ package io.millrace.table.iceberg;
 
 import io.millrace.table.DataFile;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
+import java.util.Set;
 
 /**
- * What a commit of a table with one row a key says beside its rows. Immutable.
+ * The position deletes of a commit to a table with one row per key. Immutable.
  *
- * @param basis the snapshot that was looked through for rows of the same keys, 0 for none: the commit holds only behind that one
- * @param order highest {@link TableFile#order} among the records that the commit has anew; -1 when its records are new
- * @param file with the deleted rows; null when there are none
- * @param rows how many are deleted of which data files
+ * @param basis sequence of the snapshot that they were computed from, 0 for none; the commit is valid only directly after it
+ * @param files the new delete files, by the name of the one data file that each applies to
+ * @param replaced names of delete files whose positions the new ones include
  */
-public record Deletes(long basis, long order, @Nullable DataFile file, Map<String, Long> rows) {
+public record Deletes(long basis, Map<String, DataFile> files, Set<String> replaced) {
     public Deletes {
-        rows = Map.copyOf(rows);
+        files = Map.copyOf(files);
+        replaced = Set.copyOf(replaced);
     }
 }

@@ -79,14 +79,14 @@ final class ManifestFile {
                 "content",
                 part.isDeletes() ? "deletes" : "data");
         int status = part.isNew() ? ADDED : EXISTING;
-        return AvroFile.of(SCHEMA, header, files, (out, file) -> entry(out, file, status, location));
+        return AvroFile.of(SCHEMA, header, files, (out, file) -> entry(out, table, file, status, location));
     }
 
-    private static void entry(AvroBytes out, TableFile file, int status, String location) {
+    private static void entry(AvroBytes out, TableVersion table, TableFile file, int status, String location) {
         long sequence = file.addedSequence();
         out.number(status)
                 .some()
-                .number(sequence)
+                .number(table.snapshotId(sequence))
                 .some()
                 .number(sequence)
                 .some()

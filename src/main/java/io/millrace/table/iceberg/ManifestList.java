@@ -51,17 +51,17 @@ final class ManifestList {
         }
         Map<String, String> header = Map.of(
                 "snapshot-id",
-                Long.toString(sequence),
+                Long.toString(table.snapshotId(sequence)),
                 "parent-snapshot-id",
-                sequence == 1 ? "null" : Long.toString(sequence - 1),
+                sequence == 1 ? "null" : Long.toString(table.snapshotId(sequence - 1)),
                 "sequence-number",
                 Long.toString(sequence),
                 "format-version",
                 "2");
-        return AvroFile.of(SCHEMA, header, manifests, (out, manifest) -> entry(out, manifest, location));
+        return AvroFile.of(SCHEMA, header, manifests, (out, manifest) -> entry(out, table, manifest, location));
     }
 
-    private static void entry(AvroBytes out, Listed manifest, String location) {
+    private static void entry(AvroBytes out, TableVersion table, Listed manifest, String location) {
         ManifestPart part = manifest.part();
         boolean isNew = part.isNew();
         out.text(TablePlace.ofMetadata(location, part.name()))
@@ -70,7 +70,7 @@ final class ManifestList {
                 .number(part.isDeletes() ? 1 : 0)
                 .number(part.toSequence())
                 .number(manifest.firstSequence())
-                .number(part.toSequence())
+                .number(table.snapshotId(part.toSequence()))
                 .number(isNew ? manifest.files() : 0)
                 .number(isNew ? 0 : manifest.files())
                 .number(0)

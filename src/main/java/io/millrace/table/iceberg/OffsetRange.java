@@ -1,8 +1,26 @@
 package io.millrace.table.iceberg;
 
+import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 /**
  * Records of one partition that a commit has brought into a table. Immutable.
  *
  * @param leaderEpoch of the last record that was read, and -1 where there was none: tells a log that was cut off and went on otherwise
  */
-public record OffsetRange(int partition, long fromInclusive, long toExclusive, int leaderEpoch) {}
+public record OffsetRange(int partition, long fromInclusive, long toExclusive, int leaderEpoch) {
+    /** For each partition, the smallest range that covers all of the given ones. */
+    public static List<OffsetRange> spanning(Stream<OffsetRange> ranges) {
+        return List.copyOf(ranges.collect(
+                        Collectors.toMap(OffsetRange::partition, range -> range, OffsetRange::span, TreeMap::new))
+                .values());
+    }
+
+    private OffsetRange span(OffsetRange other) {
+        OffsetRange last = toExclusive > other.toExclusive ? this : other;
+        return new OffsetRange(
+                partition, Math.min(fromInclusive, other.fromInclusive), last.toExclusive, last.leaderEpoch);
+    }
+}

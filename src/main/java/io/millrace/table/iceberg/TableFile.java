@@ -1,6 +1,7 @@
 package io.millrace.table.iceberg;
 
 import io.millrace.table.DataFile;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -8,7 +9,7 @@ import java.util.Map;
  * A data file with the commits between which it is part of the table. Immutable.
  *
  * @param schemaId of the columns that the table had with it
- * @param ranges the records that came with its commit, in this file or in another one: what is read again when files are merged
+ * @param ranges offsets that include all of its records; empty for delete files
  * @param reasons why records did not fit, each with their number; for files that hold such records
  * @param addedSequence of the first snapshot that has it
  * @param removedSequence of the first later one that has it no more; 0 while the table has it
@@ -28,6 +29,17 @@ public record TableFile(
         ranges = List.copyOf(ranges);
         reasons = Map.copyOf(reasons);
         deletes = Map.copyOf(deletes);
+    }
+
+    /** The rows of these data files, minus those that the delete files among them delete. */
+    public static long liveRows(List<TableFile> files) {
+        Map<String, Long> rows = new HashMap<>();
+        files.stream()
+                .filter(file -> !file.isDeletes())
+                .forEach(file -> rows.put(file.file().name(), file.file().rowCount()));
+        files.forEach(file -> file.deletes()
+                .forEach((name, deleted) -> rows.computeIfPresent(name, (known, left) -> left - deleted)));
+        return rows.values().stream().mapToLong(Long::longValue).sum();
     }
 
     /** Whether a snapshot has it. */

@@ -50,25 +50,29 @@ final class TableMetadata {
         json.putObject("properties");
         ObjectNode refs = json.putObject("refs");
         current.ifPresent(snapshot -> {
-            json.put("current-snapshot-id", snapshot.sequence());
-            refs.putObject("main").put("snapshot-id", snapshot.sequence()).put("type", "branch");
+            json.put("current-snapshot-id", table.snapshotId(snapshot.sequence()));
+            refs.putObject("main")
+                    .put("snapshot-id", table.snapshotId(snapshot.sequence()))
+                    .put("type", "branch");
         });
         ArrayNode listed = json.putArray("snapshots");
         ArrayNode log = json.putArray("snapshot-log");
         for (TableSnapshot snapshot : snapshots) {
-            listed.add(snapshot(snapshot, location));
-            log.addObject().put("timestamp-ms", snapshot.timestampMs()).put("snapshot-id", snapshot.sequence());
+            listed.add(snapshot(table, snapshot, location));
+            log.addObject()
+                    .put("timestamp-ms", snapshot.timestampMs())
+                    .put("snapshot-id", table.snapshotId(snapshot.sequence()));
         }
         json.putArray("metadata-log");
         return json;
     }
 
-    private static ObjectNode snapshot(TableSnapshot snapshot, String location) {
+    private static ObjectNode snapshot(TableVersion table, TableSnapshot snapshot, String location) {
         long sequence = snapshot.sequence();
         ObjectNode json = JsonNodeFactory.instance.objectNode();
-        json.put("snapshot-id", sequence);
+        json.put("snapshot-id", table.snapshotId(sequence));
         if (sequence > 1) {
-            json.put("parent-snapshot-id", sequence - 1);
+            json.put("parent-snapshot-id", table.snapshotId(sequence - 1));
         }
         json.put("sequence-number", sequence)
                 .put("timestamp-ms", snapshot.timestampMs())

@@ -5,7 +5,7 @@ import java.util.Map;
 /**
  * What a table held after one commit. Immutable.
  *
- * @param sequence counts the commits of the table from 1 on; also the snapshot's id
+ * @param sequence counts the commits of the table from 1 on; see {@link TableVersion#snapshotId}
  * @param operation Iceberg's word for what the commit did
  * @param schemaId of the columns that the table had
  * @param expiredMs when it was taken out of the metadata, and 0 before: who has found it still may read it for a while

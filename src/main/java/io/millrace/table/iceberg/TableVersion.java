@@ -2,6 +2,7 @@ package io.millrace.table.iceberg;
 
 import io.millrace.table.TableColumns;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -54,6 +55,22 @@ public record TableVersion(
     /** Those that readers are told of. */
     public List<TableSnapshot> listed() {
         return snapshots.stream().filter(snapshot -> !snapshot.isExpired()).toList();
+    }
+
+    /**
+     * The ID of the snapshot with this sequence number. IDs start from the creation time in the table's UUID, so a table that is dropped and created
+     * again never repeats one. Tables with a random UUID, which earlier versions created, use the sequence number itself.
+     */
+    public long snapshotId(long sequence) {
+        return TableIds.firstSnapshotId(uuid) + sequence - 1;
+    }
+
+    /** The current files by {@link TableFile#order}; among equals, the one that was committed first comes first. */
+    public List<TableFile> currentFilesInOrder() {
+        return files.stream()
+                .filter(TableFile::isCurrent)
+                .sorted(Comparator.comparingLong(TableFile::order))
+                .toList();
     }
 
     /** The files that the table has now. */

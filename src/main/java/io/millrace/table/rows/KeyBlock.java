@@ -1,8 +1,11 @@
 package io.millrace.table.rows;
 
+import io.millrace.table.DataFile;
+import io.millrace.table.FileParts;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.BitSet;
 
 /**
  * The hashes of keys at the end of a file, in front of its footer, where readers of Parquet do not look: 16 bytes for each row, then their count
@@ -19,12 +22,6 @@ public final class KeyBlock {
 
     private long[] hashes = new long[32];
     private int size;
-
-    /** Reads a part of a file; as many bytes as asked for, or an exception. */
-    @FunctionalInterface
-    public interface Source {
-        ByteBuffer read(long position, int length) throws IOException;
-    }
 
     /** Takes the hashes in the order of rows; both halves are 0 for a row without a key. */
     @FunctionalInterface
@@ -51,8 +48,38 @@ public final class KeyBlock {
         return bytes.flip();
     }
 
+    /** The block for a delete file: the keys whose last row in the data file is among the deleted ones. */
+    public static ByteBuffer ofDeletedKeys(DataFile data, FileParts parts, BitSet deleted) throws IOException {
+        KeyTable keys = new KeyTable();
+        read(data, parts, (row, high, low) -> {
+            if ((high | low) == 0) {
+                return;
+            }
+            boolean isDeleted = deleted.get(Math.toIntExact(row));
+            int slot = isDeleted ? keys.findOrAdd(high, low, LatestRows.GONE) : keys.find(high, low);
+            if (slot >= 0) {
+                keys.setOwn(slot, isDeleted ? LatestRows.GONE : row);
+            }
+        });
+        KeyBlock block = new KeyBlock();
+        keys.forEach(slot -> {
+            if (keys.own(slot) == LatestRows.GONE) {
+                block.add(keys.high(slot), keys.low(slot));
+            }
+        });
+        return block.take();
+    }
+
+    /** Reads a part of one file. */
+    @FunctionalInterface
+    private interface Source {
+        ByteBuffer read(long position, int length) throws IOException;
+    }
+
     /** Hands over the block of a file. */
-    public static void read(Source file, long fileBytes, Sink sink) throws IOException {
+    public static void read(DataFile data, FileParts parts, Sink sink) throws IOException {
+        Source file = (position, length) -> parts.read(data.name(), position, length);
+        long fileBytes = data.sizeBytes();
         int tailBytes = (int) Math.min(PIECE_BYTES, fileBytes);
         ByteBuffer tail = file.read(fileBytes - tailBytes, tailBytes);
         int footerBytes = Integer.reverseBytes(tail.getInt(tail.limit() - PARQUET_BYTES));

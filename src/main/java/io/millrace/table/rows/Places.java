@@ -36,17 +36,4 @@ public final class Places {
     public long get(int index) {
         return places[index];
     }
-
-    /** By file, and then by row. */
-    public void sort() {
-        Arrays.sort(places, 0, count);
-    }
-
-    /** The same again, to which others can be added. */
-    public Places copy() {
-        Places copy = new Places();
-        copy.places = Arrays.copyOf(places, places.length);
-        copy.count = count;
-        return copy;
-    }
 }

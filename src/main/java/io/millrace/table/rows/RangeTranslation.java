@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,7 +19,9 @@ import org.jspecify.annotations.Nullable;
  * range. Confined to its user, who closes it on every path.
  */
 public interface RangeTranslation extends AutoCloseable {
-    int MOST_REASONS = 10;
+
+    /** Call before the first record if the table never had a row. Its columns are then only a guess, which the first record may overturn. */
+    void beginEmptyTable();
 
     /**
      * Adds a record. One that does not fit the table goes to the rejected ones.
@@ -34,6 +37,9 @@ public interface RangeTranslation extends AutoCloseable {
             @Nullable ByteBuffer value,
             List<RecordHeader> headers)
             throws IOException;
+
+    /** Records in the table of rejected records that the records from this offset on cannot be read, instead of dropping them silently. */
+    void addUnreadable(int partition, long offset, long timestampMs, String reason) throws IOException;
 
     /** Bytes of the files so far, roughly: for whoever ends a commit by its size. */
     long sizeBytes();
@@ -57,18 +63,25 @@ public interface RangeTranslation extends AutoCloseable {
      * @param columns those of the table from this commit on: the ones it had, and more where records brought new fields
      * @param files with the rows: one, and one more for each time that a schema brought new columns or the file had too many; none without rows
      * @param rejected with the records that did not fit, as {@link TableColumns#REJECTED} describes them; mostly none
-     * @param reasons why records did not fit, with how many of them: the first {@value #MOST_REASONS} reasons
+     * @param reasons why records did not fit, with how many of them: the first {@value RejectionReasons#MAX} reasons
+     * @param schemas the registry schemas that were used; see {@link SourceSchemas}
      */
-    record Translated(TableColumns columns, List<DataFile> files, List<DataFile> rejected, Map<String, Long> reasons) {
+    record Translated(
+            TableColumns columns,
+            List<DataFile> files,
+            List<DataFile> rejected,
+            Map<String, Long> reasons,
+            Set<String> schemas) {
         public Translated {
             files = List.copyOf(files);
             rejected = List.copyOf(rejected);
+            schemas = Set.copyOf(schemas);
             reasons = Collections.unmodifiableMap(new LinkedHashMap<>(reasons));
         }
 
         /** The same for a table that has more columns. */
         public Translated with(TableColumns more) {
-            return new Translated(more, files, rejected, reasons);
+            return new Translated(more, files, rejected, reasons, schemas);
         }
     }
 }

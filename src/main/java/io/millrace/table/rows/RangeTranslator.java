@@ -5,7 +5,10 @@ import io.millrace.schema.FramedPayload;
 import io.millrace.schema.MisfitException;
 import io.millrace.table.DataFile;
 import io.millrace.table.NewFiles;
+import io.millrace.table.RejectionReasons;
+import io.millrace.table.SourceSchemas;
 import io.millrace.table.TableColumns;
+import io.millrace.table.rows.RangeTranslation.Translated;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -28,6 +31,7 @@ public final class RangeTranslator implements RangeTranslation {
     private final Map<String, Long> reasons = new LinkedHashMap<>();
     private long finishedBytes;
     private final @Nullable LatestRows latest;
+    private boolean hasOnlyExpectedColumns;
     private TableColumns table;
     private @Nullable RowFile rows;
     private @Nullable RejectedFile rejected;
@@ -52,6 +56,12 @@ public final class RangeTranslator implements RangeTranslation {
     /** For a table with all records. */
     public RangeTranslator(TableColumns table, NewFiles files, NewFiles rejectedFiles, RowSchemas schemas) {
         this(table, files, rejectedFiles, schemas, false);
+    }
+
+    @Override
+    public void beginEmptyTable() {
+        table = FirstColumns.known(table);
+        hasOnlyExpectedColumns = true;
     }
 
     @Override
@@ -98,6 +108,11 @@ public final class RangeTranslator implements RangeTranslation {
         }
     }
 
+    @Override
+    public void addUnreadable(int partition, long offset, long timestampMs, String reason) throws IOException {
+        reject(partition, offset, timestampMs, null, null, List.of(), reason);
+    }
+
     private static Optional<FramedPayload> framed(
             RowSide side, @Nullable ByteBuffer payload, List<RecordHeader> headers) {
         return payload == null ? Optional.empty() : side.framed(payload, headers);
@@ -115,9 +130,7 @@ public final class RangeTranslator implements RangeTranslation {
         if (latest != null) {
             latest.gone(partition, key);
         }
-        if (reasons.size() < MOST_REASONS || reasons.containsKey(reason)) {
-            reasons.merge(reason, 1L, Long::sum);
-        }
+        RejectionReasons.count(reasons, reason, 1);
         rejectedFile()
                 .add(
                         partition,
@@ -133,6 +146,9 @@ public final class RangeTranslator implements RangeTranslation {
     private RowSide.Payload payload(RowSide side, ByteBuffer bytes, List<RecordHeader> headers)
             throws IOException, MisfitException {
         RowSide.Payload payload = side.payload(bytes, headers, table);
+        if (hasOnlyExpectedColumns && rows == null && payload.format() instanceof PlainRows) {
+            table = side.withoutExpectedColumns(table);
+        }
         table = side.grow(table, payload.format());
         return payload;
     }
@@ -191,7 +207,8 @@ public final class RangeTranslator implements RangeTranslation {
         RejectedFile open = rejected;
         List<DataFile> misfits = open == null ? List.of() : List.of(open.finish());
         rejected = null;
-        return new Translated(table, finished, misfits, reasons);
+        return new Translated(
+                table, finished, misfits, reasons, SourceSchemas.union(keys.usedSchemas(), values.usedSchemas()));
     }
 
     @Override

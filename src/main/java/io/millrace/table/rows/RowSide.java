@@ -15,14 +15,18 @@ import io.millrace.schema.Shape;
 import io.millrace.schema.WireFormat;
 import io.millrace.table.Column;
 import io.millrace.table.ColumnType.Plain;
+import io.millrace.table.SourceSchemas;
 import io.millrace.table.TableColumns;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The keys or the values of a range: which schema each has, and which columns it fills. Confined to its translation. */
@@ -40,6 +44,7 @@ final class RowSide {
     private final Map<SchemaTag, Outcome<ParsedSchema>> schemas = new HashMap<>();
     private final Map<RowFormat, Placement> placements = new HashMap<>();
     private final Map<RowFormat, MisfitException> misfits = new HashMap<>();
+    private final Set<SchemaTag> used = new HashSet<>();
     private final Optional<Outcome<SchemaTag>> unnamed;
     private @Nullable PlainRows textFormat;
 
@@ -74,6 +79,9 @@ final class RowSide {
             if (!isNumber) {
                 if (schema instanceof Refused<ParsedSchema> refused) {
                     throw new MisfitException(refused.refusal().message());
+                }
+                if (used.size() <= SourceSchemas.MAX) {
+                    used.add(framed.get().tag());
                 }
                 return new Payload(((Done<ParsedSchema>) schema).value().rows(framed.get()), framed.get());
             }
@@ -131,6 +139,29 @@ final class RowSide {
             }
         }
         return false;
+    }
+
+    /** The IDs and GUIDs of the schemas that payloads were read with. */
+    Set<String> usedSchemas() {
+        return used.stream()
+                .map(tag -> tag instanceof SchemaTag.Id byId
+                        ? Integer.toString(byId.id())
+                        : ((SchemaTag.Guid) tag).guid().toString())
+                .collect(Collectors.toSet());
+    }
+
+    /** Removes the columns that an empty table took from a registered subject. Payloads without a schema would leave them null. */
+    TableColumns withoutExpectedColumns(TableColumns table) {
+        if (!placements.isEmpty()) {
+            return table;
+        }
+        boolean isKey = header.equals(WireFormat.KEY_HEADER);
+        return new TableColumns(
+                table.columns().stream()
+                        .filter(column -> TableColumns.FIRST.columns().contains(column)
+                                || column.sources().contains("key") != isKey)
+                        .toList(),
+                table.lastColumnId());
     }
 
     /** The table with columns for such payloads, where they were not looked for before. */

@@ -123,7 +123,8 @@ class TablePropertyTest {
         }
         return ranges.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Append(TOPIC, belief.rows().schemas().lastKey(), ranges, translate(belief, ranges)));
+                : Optional.of(
+                        new Append(TOPIC, belief.rows().schemas().lastKey(), ranges, translate(belief, ranges), 1));
     }
 
     private Optional<Replace> merge(TopicTable belief, Random random) {
@@ -150,7 +151,7 @@ class TablePropertyTest {
         String name = "file" + files++;
         contents.put(name, records);
         DataFile file = new DataFile(name, 1_000, records.size(), Map.of(), List.of(4L));
-        return new Content(belief.rows().columns(), List.of(file), List.of(), Map.of(), null);
+        return new Content(belief.rows().columns(), List.of(file), List.of(), Map.of(), Set.of(), null);
     }
 
     private List<String> records(TableVersion version) {

@@ -1,0 +1,55 @@
+package io.millrace.tables;
+
+import io.millrace.coordinator.table.TableCommand;
+import io.millrace.coordinator.table.TopicTable;
+import io.millrace.partition.waiting.BlockingPool;
+import io.millrace.table.iceberg.Deletes;
+import io.millrace.table.iceberg.TableFile;
+import io.millrace.table.iceberg.TableVersion;
+import io.millrace.table.latest.DeleteFiles;
+import io.millrace.table.merge.FileMerge;
+import io.vertx.core.Future;
+import java.io.IOException;
+import java.util.List;
+
+/** Replaces files of a table by others with the same rows. Immutable. */
+record TableMerges(BlockingPool pool, TableShards shards, TableTurns.Ports ports) {
+    /** Merges data files of the table, or of its table of rejected records. */
+    Future<TopicTable> merge(TopicTable table, List<TableFile> files, boolean isRejected) {
+        return pool.run(() -> write(table, files, isRejected))
+                .compose(merged ->
+                        OptimisticCommit.commit(pool, shards, table, now -> command(now, merged, isRejected)));
+    }
+
+    private FileMerge write(TopicTable table, List<TableFile> files, boolean isRejected) throws IOException {
+        TableVersion version = isRejected ? table.rejected() : table.rows();
+        return FileMerge.write(
+                version.columns(),
+                files,
+                ports.deletes(table)::deletedRows,
+                table.head().isLatest() && !isRejected,
+                ports.parts(version),
+                ports.newFiles(table, version));
+    }
+
+    private TableCommand.Replace command(TopicTable now, FileMerge merged, boolean isRejected) throws IOException {
+        Deletes deletes = now.head().isLatest() && !isRejected ? merged.deletesSince(ports.deletes(now)) : null;
+        return TableCommand.Replace.merging(now, merged.inputs(), merged.output(), isRejected, deletes);
+    }
+
+    /** Converts delete files that an earlier version wrote; does nothing if there are none. */
+    Future<TopicTable> splitDeletes(TopicTable table) {
+        return DeleteFiles.needsSplit(table.rows())
+                ? OptimisticCommit.commit(
+                        pool,
+                        shards,
+                        table,
+                        now -> TableCommand.Replace.merging(
+                                now,
+                                List.of(),
+                                List.of(),
+                                false,
+                                ports.deletes(now).split()))
+                : Future.succeededFuture(table);
+    }
+}
