@@ -80,6 +80,11 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: Group {{ $labels.consumergroup }} has records that are older than an hour and not consumed.
+      - alert: GroupIsStalled
+        expr: sum(millrace_group_alerts{kind="standstill"}) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: A group has members and lag, but its committed offsets do not move; /admin/alerts names it.
       - alert: GroupLosesRecords
         expr: sum(millrace_group_alerts{kind="data-loss"}) > 0
         labels: {severity: critical}
