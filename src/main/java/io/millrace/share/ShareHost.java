@@ -252,6 +252,13 @@ final class ShareHost {
         });
     }
 
+    /** Frees an idle host. The timer of locks that were released early would keep it on the heap until they were due. */
+    void retire() {
+        services.vertx().cancelTimer(timer);
+        timer = -1;
+        heap.release();
+    }
+
     /** Nobody is served here any more. */
     void stop(Refusal why) {
         services.vertx().cancelTimer(timer);

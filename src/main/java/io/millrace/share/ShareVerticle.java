@@ -210,7 +210,7 @@ final class ShareVerticle extends VerticleBase {
         host.settled().onComplete(done -> {
             if (host.isIdle()) {
                 hosts.remove(host.groupId(), host);
-                host.heap().release();
+                host.retire();
             } else {
                 host.account();
             }

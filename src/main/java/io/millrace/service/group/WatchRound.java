@@ -61,7 +61,6 @@ final class WatchRound {
     /**
      * Prepares a round.
      *
-     *
      * @param lags looks up the lags of groups, and returns them in the same order
      */
     WatchRound(

@@ -33,16 +33,14 @@ public final class MonitoredGroups {
     private int untrackedWithMembers;
 
     /**
-     * Knows no group yet.
+     * Creates an empty set of groups.
      *
      * @param maxTrackedWeight see {@link TrackedGroups}
-     *
      * @param onRebalance receives the rebalances that a tracked group has finished since its previous check
      */
     public MonitoredGroups(AlertRules rules, long maxTrackedWeight, BiConsumer<String, Rebalance> onRebalance) {
         this.alerts = new GroupAlerts(rules);
         this.tracked = new TrackedGroups(maxTrackedWeight, this::evicted);
-
         this.onRebalance = onRebalance;
     }
 
