@@ -1,5 +1,6 @@
 package io.millrace.partition;
 
+import io.millrace.cluster.MirrorTopic;
 import io.millrace.common.Refusal;
 import io.millrace.metrics.Traffic;
 import io.millrace.partition.flush.FlushState;
@@ -179,6 +180,14 @@ final class LeaderAppends {
             } else if (outcome instanceof AppendOutcome.Refused refused) {
                 traffic.appendFailed();
                 return behindGap(append, refused);
+            } else if (repeatsMirroredBatch(outcome)) {
+                // After these errors, clients continue with a new epoch: a transactional one once it has aborted.
+                return refused(new Refusal(
+                        append.batch().transaction() == null
+                                ? Refusal.Reason.UNKNOWN_PRODUCER_ID
+                                : Refusal.Reason.OUT_OF_ORDER_SEQUENCE,
+                        log.topicPartition() + " has mirrored records with the same producer ID and sequence number."
+                                + " The batch was not written: send it again with a new producer epoch."));
             }
             turnedAway.taken(append.records(), append.start());
             return outcome;
@@ -190,6 +199,20 @@ final class LeaderAppends {
             return refused(
                     goOffline.apply(broken)); // Also without memory: nobody would ever answer what is queued here.
         }
+    }
+
+    /**
+     * Whether a batch passes for the retry of one that was mirrored from another cluster. Both clusters may have issued the same producer ID
+     * before they were linked, so the match proves nothing, and an acknowledgement would lose the batch.
+     */
+    private boolean repeatsMirroredBatch(AppendOutcome outcome) {
+        int lastMirroredEpoch = MirrorTopic.lastMirroredEpoch(state.leaderEpoch());
+        long original = outcome instanceof AppendOutcome.Duplicate duplicate
+                ? duplicate.lastOffset()
+                : outcome instanceof AppendOutcome.Forgotten forgotten ? forgotten.beforeOffset() : NOTHING;
+        return original != NOTHING
+                && lastMirroredEpoch >= 0
+                && log.epochOf(original).orElse(0) <= lastMirroredEpoch;
     }
 
     /** Batches that were on their way behind one that was not taken are out of order through no fault of their producer: {@link TurnedAway}. */

@@ -169,7 +169,10 @@ final class ProduceHandler implements ApiHandler<ProduceRequestData, ProduceResp
     private static PartitionProduceResponse answered(short version, int partition, Outcome<AppendReply> outcome) {
         if (outcome instanceof Outcome.Refused<AppendReply> refused) {
             Refusal refusal = refused.refusal();
+            // Without a log start offset, the Java client retries UNKNOWN_PRODUCER_ID with the same epoch until it
+            // times out.
             return error(partition, errorIn(version, refusal))
+                    .setLogStartOffset(refusal.reason() == Refusal.Reason.UNKNOWN_PRODUCER_ID ? 0 : -1)
                     .setErrorMessage(refusal.message())
                     .setRecordErrors(refusal.faults().stream()
                             .map(fault -> new BatchIndexAndErrorMessage()

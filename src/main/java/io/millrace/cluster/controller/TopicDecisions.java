@@ -6,6 +6,7 @@ import io.millrace.cluster.InternalTopics;
 import io.millrace.cluster.MetadataChange.PartitionsAdded;
 import io.millrace.cluster.MetadataChange.TopicCreated;
 import io.millrace.cluster.MirrorLink;
+import io.millrace.cluster.MirrorTopic;
 import io.millrace.cluster.PartitionRegistration;
 import io.millrace.cluster.TopicNames;
 import io.millrace.cluster.TopicRegistration;
@@ -113,7 +114,17 @@ final class TopicDecisions {
         ReplicaPlacement placement = new ReplicaPlacement(image);
         return chosen.map(replicas -> placement.manual(present, replicas, replicationFactor))
                 .orElseGet(() -> placement.place(topic.name(), present, added, replicationFactor))
-                .map(partitions -> new PartitionsAdded(topic.id(), partitions));
+                .map(partitions -> new PartitionsAdded(topic.id(), atFirstEpoch(topic, partitions)));
+    }
+
+    private static List<PartitionRegistration> atFirstEpoch(
+            TopicRegistration topic, List<PartitionRegistration> added) {
+        int epoch = MirrorTopic.firstEpochOfNewPartition(topic);
+        return epoch == 0
+                ? added
+                : added.stream()
+                        .map(partition -> partition.behindEpoch(epoch - 1))
+                        .toList();
     }
 
     private static Optional<String> collidingWith(ClusterImage image, String name) {

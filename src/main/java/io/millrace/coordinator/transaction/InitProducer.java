@@ -9,10 +9,21 @@ import java.util.Optional;
  *
  * @param expected the identity that the producer has already and wants another epoch for (KIP-360)
  * @param freshProducerId one that nobody has, used if needed
+ * @param leastProducerId an id below it is replaced with the fresh one
  */
 public record InitProducer(
-        String transactionalId, int timeoutMs, Optional<ProducerIdentity> expected, long freshProducerId)
+        String transactionalId,
+        int timeoutMs,
+        Optional<ProducerIdentity> expected,
+        long freshProducerId,
+        long leastProducerId)
         implements TransactionCommand<InitProducer.Reply> {
+    /** For a cluster in which every id stays valid. */
+    public InitProducer(
+            String transactionalId, int timeoutMs, Optional<ProducerIdentity> expected, long freshProducerId) {
+        this(transactionalId, timeoutMs, expected, freshProducerId, 0);
+    }
+
     /** The identity to use from now on. Immutable. */
     public record Reply(ProducerIdentity producer) {}
 

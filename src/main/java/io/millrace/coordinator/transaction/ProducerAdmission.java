@@ -100,6 +100,8 @@ final class ProducerAdmission {
         if (sentAgain && before.epoch() <= ProducerIdentity.LAST_EPOCH) {
             return before;
         }
-        return before.isExhausted() ? ProducerIdentity.first(command.freshProducerId()) : before.next();
+        return before.isExhausted() || before.producerId() < command.leastProducerId()
+                ? ProducerIdentity.first(command.freshProducerId())
+                : before.next();
     }
 }

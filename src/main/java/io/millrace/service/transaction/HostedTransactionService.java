@@ -2,6 +2,8 @@ package io.millrace.service.transaction;
 
 import io.millrace.cluster.ClusterView;
 import io.millrace.cluster.InternalTopics;
+import io.millrace.cluster.MirrorLink;
+import io.millrace.cluster.MirrorTopic;
 import io.millrace.cluster.TopicRegistration;
 import io.millrace.common.Outcome;
 import io.millrace.common.Refusal;
@@ -56,7 +58,8 @@ public final class HostedTransactionService implements TransactionService {
                                                 transactionalId,
                                                 timeoutMs,
                                                 expected,
-                                                fresh.value().producerId()))
+                                                fresh.value().producerId(),
+                                                leastProducerId(fresh.value().producerId())))
                                 .map(outcome -> outcome.map(InitProducer.Reply::producer))
                         : refused(next));
     }
@@ -178,5 +181,16 @@ public final class HostedTransactionService implements TransactionService {
                 : Future.succeededFuture(Outcome.refused(
                         Reason.NOT_COORDINATOR,
                         "This node does not coordinate '" + transactionalId + "': ask for its coordinator again."));
+    }
+
+    /**
+     * A promoted mirror can have records of another producer with an ID that this cluster issued before its first link, and with an epoch that
+     * would fence the owner here. Such IDs are replaced with ones from the range that came with the link.
+     */
+    private long leastProducerId(long freshId) {
+        long rangeStart = freshId - freshId % MirrorLink.OWN_PRODUCER_IDS;
+        return rangeStart > 0 && cluster.image().topicsById().values().stream().anyMatch(MirrorTopic::wasPromoted)
+                ? rangeStart
+                : 0;
     }
 }
