@@ -16,7 +16,7 @@ const columns = [
   { key: 'state', title: 'State', width: '104px', cell: ({ state, troubles }) => html`<${Badge} tone=${troubles.length ? 'bad' : state === 'follows' ? 'good' : ''}
     title=${troubles[0] ?? (state === 'follows' ? 'Gets its records from the other cluster' : 'Can be written here')}>${troubles.length ? 'stalled' : state === 'follows' ? 'copied' : 'promoted'}<//>` },
   { key: 'size', title: 'Size here', number: true, width: '120px', spare: true, cell: ({ bytes: size, state }) => (state === 'follows' ? bytes(size) : '–') },
-  { key: 'missing', title: 'Missing', about: 'Records that the other cluster has and this one has not', number: true, width: '90px', cell: ({ records_behind: records, state }) => (state === 'follows' ? count(records) : '–') },
+  { key: 'missing', title: 'Missing', about: 'Records that the other cluster has and this one has not', number: true, width: '90px', cell: ({ records_behind: records, state, lag_known: known }) => (state !== 'follows' ? '–' : known ? count(records) : 'unknown') },
   { key: 'behind', title: 'Behind', about: 'How long ago this cluster had everything', width: '120px', spare: true, cell: ({ ms_behind: ms, state }) => (state === 'follows' ? behind(ms) : '–') },
 ];
 
@@ -25,7 +25,9 @@ const withTroubles = (topic) => ({ ...topic, troubles: topic.partitions.map(({ t
 /** What a takeover would lose now, in words. */
 function Loss({ link }) {
   if (link.following === 0) return 'Everything that came from there is this cluster’s own.';
-  if (link.ms_behind < 1_000) return 'A failover now would lose nothing.';
+  if (link.paused) return 'The link is paused. A failover now would lose what was written to the source since.';
+  if (!link.lag_known) return 'It is unknown how many records a failover would lose now.';
+  if (link.ms_behind < 1_000) return link.troubles.length ? 'A failover now would lose what the errors below keep from being mirrored.' : 'A failover now would lose nothing.';
   const worst = link.topics.reduce((one, other) => (other.ms_behind > one.ms_behind ? other : one));
   return `A failover now would lose what was written to ${worst.topic} in the last ${duration(link.ms_behind)}.`;
 }

@@ -30,6 +30,8 @@ public enum ChangeKind {
     SHELVED_TOPIC(50, "Deleted topics that can come back"),
     /** No change: nodes that follow so far tell a leader whether they follow it. */
     TERM_CHECKS(55, "Checks of a leader's term"),
+    /** A link together with its {@link MirrorOptions}. */
+    MIRROR_LINK_OPTIONS(60, "The pause, throttle and ACL sync of a mirror link"),
     /** No change: nodes at this level restore from backup bundles. */
     BACKUP_BUNDLES(65, "Backups in bundles");
 

@@ -188,7 +188,9 @@ public sealed interface MetadataChange {
     record MirrorLinked(MirrorLink link) implements MetadataChange {
         @Override
         public ChangeKind kind() {
-            return ChangeKind.MIRROR_LINK;
+            return link.options().equals(MirrorOptions.DEFAULT)
+                    ? ChangeKind.MIRROR_LINK
+                    : ChangeKind.MIRROR_LINK_OPTIONS;
         }
     }
 

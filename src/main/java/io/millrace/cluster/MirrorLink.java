@@ -11,7 +11,12 @@ import java.util.Map;
  * @param firstProducerId this cluster's own producer ids go on here, far from those in mirrored records
  */
 public record MirrorLink(
-        String name, Map<String, String> source, NameFilter topics, NameFilter groups, long firstProducerId) {
+        String name,
+        Map<String, String> source,
+        NameFilter topics,
+        NameFilter groups,
+        long firstProducerId,
+        MirrorOptions options) {
     /** How many producer ids from {@link #firstProducerId} on are this cluster's own. */
     public static final long OWN_PRODUCER_IDS = 1L << 40;
 
@@ -22,6 +27,16 @@ public record MirrorLink(
 
     public MirrorLink {
         source = Map.copyOf(source);
+    }
+
+    /** A link with the default options. */
+    public MirrorLink(
+            String name, Map<String, String> source, NameFilter topics, NameFilter groups, long firstProducerId) {
+        this(name, source, topics, groups, firstProducerId, MirrorOptions.DEFAULT);
+    }
+
+    public MirrorLink with(MirrorOptions changed) {
+        return new MirrorLink(name, source, topics, groups, firstProducerId, changed);
     }
 
     /** Where the source is, for people. */

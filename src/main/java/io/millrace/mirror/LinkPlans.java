@@ -4,14 +4,18 @@ import io.millrace.cluster.ClusterImage;
 import io.millrace.cluster.ClusterState;
 import io.millrace.cluster.ClusterView;
 import io.millrace.cluster.MirrorLink;
+import io.millrace.cluster.TopicRegistration;
 import io.millrace.cluster.controller.Decision;
 import io.millrace.cluster.controller.MirrorDecisions;
+import io.millrace.cluster.controller.MirrorSettings;
 import io.millrace.cluster.controller.SourceTopic;
 import io.millrace.cluster.runtime.MetadataCommands;
 import io.millrace.common.Outcome;
 import io.millrace.common.Refusal;
+import io.millrace.common.TopicId;
 import io.millrace.mirror.MirrorSource.FoundGroup;
 import io.millrace.mirror.MirrorSource.FoundTopic;
+import io.millrace.mirror.MirrorSource.PerGroup;
 import io.millrace.quota.QuotaChange;
 import io.millrace.security.access.AccessRule;
 import io.millrace.service.group.LogViews;
@@ -23,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What links to other clusters would bring, before anything is changed. Thread-safe because it has no state. */
@@ -56,6 +61,8 @@ public final class LinkPlans {
      * @param sizes bytes by topic, where the source tells them
      * @param cut records by topic that only this cluster has, and that are cut from its logs when they follow the source
      * @param users who have to be made here, since no Kafka tells what it knows of their passwords
+     * @param configuredGroups groups whose configs are mirrored
+     * @param droppedConfigs a message for each topic or group config that is not
      */
     public record Plan(
             List<FoundTopic> found,
@@ -63,12 +70,14 @@ public final class LinkPlans {
             Map<String, Long> sizes,
             Map<String, Long> cut,
             List<FoundGroup> groups,
-            List<String> users) {}
+            List<String> users,
+            List<String> configuredGroups,
+            List<String> droppedConfigs) {}
 
     /** Says what a link would bring; nothing is changed. */
     public Future<Plan> plan(MirrorLink wanted, boolean existing) {
         MirrorSource source = open.tentative(wanted);
-        return source.topics(wanted.topics())
+        return source.topics(wanted.topics()::takes)
                 .compose(found -> decide(wanted, found, existing).compose(outcomes -> {
                     Future<Map<String, Long>> sizes = source.sizes(
                                     found.stream().map(FoundTopic::name).toList())
@@ -78,7 +87,8 @@ public final class LinkPlans {
                             : Future.succeededFuture(Map.of());
                     Future<List<FoundGroup>> groups = source.groups();
                     Future<List<String>> users = source.users();
-                    return Future.all(sizes, cut, groups, users)
+                    Future<PerGroup<Map<String, String>>> configs = source.groupConfigs(wanted.groups()::takes);
+                    return Future.all(sizes, cut, groups, users, configs)
                             .map(all -> new Plan(
                                     found,
                                     outcomes,
@@ -87,8 +97,52 @@ public final class LinkPlans {
                                     groups.result().stream()
                                             .filter(group -> wanted.groups().takes(group.id()))
                                             .toList(),
-                                    users.result()));
+                                    users.result(),
+                                    configs.result().found().entrySet().stream()
+                                            .filter(group -> !group.getValue().isEmpty())
+                                            .map(Map.Entry::getKey)
+                                            .sorted()
+                                            .toList(),
+                                    droppedConfigs(found, configs.result())));
                 }))
+                .onComplete(done -> source.close());
+    }
+
+    private List<String> droppedConfigs(List<FoundTopic> topics, PerGroup<Map<String, String>> groups) {
+        ClusterImage image = cluster.image();
+        MirrorSettings settings = decisions.settings();
+        List<String> dropped = new ArrayList<>();
+        for (FoundTopic topic : topics) {
+            if (topic.settings().isEmpty()) {
+                dropped.add(TopicUpkeep.unseenSettings(topic.name()));
+            }
+            settings.unsupported(image, TopicUpkeep.sourceTopic(topic, Set.of()), topic.explicit())
+                    .forEach(config -> dropped.add(MetadataVerifier.notMirrored("Topic", topic.name(), config)));
+        }
+        groups.found()
+                .forEach((group, configs) -> settings.unsupportedOfGroup(image, configs)
+                        .forEach((key, error) -> dropped.add(MetadataVerifier.notMirrored(
+                                "Group", group, "%s=%s (%s)".formatted(key, configs.get(key), error)))));
+        groups.failed().forEach((group, error) -> dropped.add(MetadataVerifier.unreadable(group, error)));
+        return dropped;
+    }
+
+    /** The topics that a reversed link would mirror. */
+    Future<List<String>> reversible(MirrorLink wanted, MirrorSource source) {
+        return source.topics(wanted.topics()::takes)
+                .compose(found -> decide(wanted, found, true))
+                .map(LinkPlans::coming);
+    }
+
+    /** Tries the changed settings of a link. Returns its mirrored topics if the source has none of them, and so is another cluster. */
+    public Future<List<String>> foreignTopics(MirrorLink changed) {
+        Map<String, TopicId> mirrored = MirrorDecisions.following(cluster.image(), changed.name()).stream()
+                .collect(Collectors.toMap(TopicRegistration::name, TopicRegistration::id));
+        MirrorSource source = open.tentative(changed);
+        return source.topics(mirrored::containsKey)
+                .map(found -> found.stream().anyMatch(topic -> topic.id().equals(mirrored.get(topic.name())))
+                        ? List.<String>of()
+                        : mirrored.keySet().stream().sorted().toList())
                 .onComplete(done -> source.close());
     }
 

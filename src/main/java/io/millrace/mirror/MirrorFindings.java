@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.function.Supplier;
 
 /** What is wrong with mirrors on this node, in sentences for whoever is on duty. Thread-safe because it only reads. */
@@ -35,6 +36,7 @@ public final class MirrorFindings {
         List<Finding> found = new ArrayList<>();
         links.get().forEach((link, open) -> {
             open.trouble().ifPresent(why -> found.add(new Finding("mirror_stalled", link, why)));
+            found.addAll(ofHealth(link, open.health()));
             List<MirroredPartition> behind = open.partitions().values().stream()
                     .filter(partition ->
                             partition.wasComplete() || partition.trouble().isPresent())
@@ -68,6 +70,27 @@ public final class MirrorFindings {
                                         behind.get(0).behindMs() / 1_000)));
             }
         });
+        return found;
+    }
+
+    private List<Finding> ofHealth(String link, LinkHealth health) {
+        List<Finding> found = new ArrayList<>();
+        SortedMap<String, Long> leftBehind = health.leftBehind();
+        if (!leftBehind.isEmpty()) {
+            String topic = leftBehind.firstKey();
+            String others = leftBehind.size() == 1
+                    ? ""
+                    : " So do %d more topics: run 'millrace mirror verify %s'.".formatted(leftBehind.size() - 1, link);
+            found.add(new Finding(
+                    "mirror_records_left_behind",
+                    link,
+                    LinkHealth.describeLeftBehind(topic, leftBehind.getOrDefault(topic, 0L)) + others));
+        }
+        if (health.offsetErrorsMs() > behindMaxMs) {
+            health.offsetErrors().stream()
+                    .findFirst()
+                    .ifPresent(error -> found.add(new Finding("mirror_offsets_stalled", link, error)));
+        }
         return found;
     }
 

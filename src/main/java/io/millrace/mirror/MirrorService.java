@@ -4,7 +4,6 @@ import io.millrace.cluster.ClusterImage;
 import io.millrace.cluster.ClusterView;
 import io.millrace.cluster.InternalTopics;
 import io.millrace.cluster.MirrorLink;
-import io.millrace.cluster.NameFilter;
 import io.millrace.cluster.controller.AccessDecisions;
 import io.millrace.cluster.controller.Controller;
 import io.millrace.cluster.controller.MirrorDecisions;
@@ -12,24 +11,23 @@ import io.millrace.cluster.controller.QuotaDecisions;
 import io.millrace.cluster.runtime.MetadataCommands;
 import io.millrace.common.Clock;
 import io.millrace.common.Outcome;
-import io.millrace.coordinator.runtime.ShardHash;
 import io.millrace.mirror.OpenLinks.OpenLink;
 import io.millrace.partition.PartitionDirectory;
 import io.millrace.service.group.GroupService;
 import io.millrace.service.group.LogViews;
 import io.millrace.service.transaction.TransactionMarkers;
+import io.millrace.share.ShareOffsets;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
-import java.util.HashMap;
+import io.vertx.core.internal.ContextInternal;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Mirrors of topics of other clusters, as far as this node has to do with them: what has to be done from time to time, and what people want to
@@ -38,7 +36,6 @@ import org.slf4j.LoggerFactory;
  * <p>The regular work is confined to one context; the rest is thread-safe because it has no state.
  */
 public final class MirrorService {
-    private static final Logger log = LoggerFactory.getLogger(MirrorService.class);
 
     private static final long INTERVAL_MS = 5_000;
 
@@ -53,16 +50,12 @@ public final class MirrorService {
     private final LinkPlans plans;
     private final SourceComparisons comparisons;
     private final TopicUpkeep topics;
-    private final PositionUpkeep positions;
+    private final LinkRounds rounds;
+    private final MirrorVerifier verifier;
+    private final ReversePreparation reversal;
     private final OpenTransactions transactions;
     private final Supplier<Future<?>> positionsTopic;
-    /** Why positions of groups do not come, by link. */
-    private final Map<String, String> positionTroubles = new ConcurrentHashMap<>();
-
     private final Rounds ownRounds = new Rounds();
-    /** By link. */
-    private final Map<String, Rounds> rounds = new HashMap<>();
-
     /**
      * What the service works with. Immutable.
      *
@@ -77,7 +70,7 @@ public final class MirrorService {
             RandomGenerator random,
             PartitionDirectory directory,
             GroupService groups,
-            SharePositions shares,
+            ShareOffsets shares,
             LogViews logs,
             TransactionMarkers markers,
             Supplier<Future<?>> positionsTopic,
@@ -96,23 +89,12 @@ public final class MirrorService {
         this.plans = new LinkPlans(open, cluster, metadata, decisions, random, ports.logs());
         this.comparisons = new SourceComparisons(vertx, open, cluster, ports.logs());
         this.topics = new TopicUpkeep(metadata, decisions, Controller.MAX_PARTITIONS_PER_COMMAND);
-        this.positions = new PositionUpkeep(
-                ports.groups(),
-                this::coordinates,
-                ports.logs(),
-                cluster,
-                ports.clock(),
-                new SharePositionUpkeep(ports.shares(), ports.logs(), cluster));
+        LedPartitions led = new LedPartitions(vertx, nodeId, ports.directory());
+        LocalGroups groups = new LocalGroups(nodeId, cluster, ports.groups(), ports.shares());
+        this.rounds = new LinkRounds(ports, open, topics, led, groups);
+        this.verifier = new MirrorVerifier(ports, open, rounds, led, groups);
+        this.reversal = new ReversePreparation(ports, open, plans, led, groups);
         this.transactions = new OpenTransactions(nodeId, ports.directory(), ports.markers());
-    }
-
-    private boolean coordinates(String group) {
-        return cluster.image()
-                .topic(InternalTopics.CONSUMER_OFFSETS)
-                .map(topic -> topic.partitions()
-                        .get(ShardHash.partitionOf(group, topic.partitions().size())))
-                .filter(partition -> partition.leader() == nodeId)
-                .isPresent();
     }
 
     // ---- regular work
@@ -128,14 +110,13 @@ public final class MirrorService {
     private void look() {
         context.runOnContext(ignored -> {
             ClusterImage image = cluster.image();
-            rounds.keySet().retainAll(image.mirrors().links().keySet());
-            positionTroubles.keySet().retainAll(image.mirrors().links().keySet());
+            rounds.retain(image.mirrors().links().keySet());
             if (image.mirrors().links().isEmpty()) {
                 return;
             }
             open.lookAgain(image);
             ownRounds.next(() -> lookHere(cluster.image()));
-            open.links().keySet().forEach(this::lookAt);
+            open.links().keySet().forEach(rounds::run);
         });
     }
 
@@ -147,44 +128,16 @@ public final class MirrorService {
         return makesTopic ? Future.join(aborted, positionsTopic.get()).mapEmpty() : aborted;
     }
 
-    /** What failed is noted, and done again. */
-    private Future<Void> lookAt(String link) {
-        return rounds.computeIfAbsent(link, first -> new Rounds()).next(() -> {
-            OpenLink now = open.links().get(link);
-            if (now == null || now.source().isEmpty()) {
-                return Future.succeededFuture();
-            }
-            MirrorSource source = now.source().get();
-            Future<Void> made = cluster.image().controllerId() == nodeId
-                    ? topics.look(now.link(), source)
-                    : Future.succeededFuture();
-            return made.compose(done -> positions.look(now.link(), source))
-                    .onComplete(done -> noteOfPositions(link, source, done.cause()));
-        });
-    }
-
-    /** Has groups that this node coordinates stand where they stand at a link's source now; fails with a sentence where that is not possible. */
+    /** Mirrors the committed offsets of this node's groups now, for a cut-over that a node of an older version runs. */
     public Future<Void> bringPositions(String link) {
-        Context caller = vertx.getOrCreateContext();
-        return Future.future(promise -> context.runOnContext(ignored -> lookAt(link)
-                .compose(done -> {
-                    String trouble = positionTroubles.get(link);
-                    return trouble == null
-                            ? Future.<Void>succeededFuture()
-                            : Future.<Void>failedFuture(new SourceTrouble(trouble));
-                })
-                .onComplete(done -> caller.runOnContext(back -> promise.handle(done)))));
-    }
-
-    private void noteOfPositions(String link, MirrorSource source, @Nullable Throwable failed) {
-        if (failed == null) {
-            positionTroubles.remove(link);
-        } else if (!source.isClosed()) {
-            String why = failed instanceof SourceTrouble trouble ? trouble.sentence() : failed.toString();
-            if (!why.equals(positionTroubles.put(link, why))) {
-                log.warn("Positions of groups do not come by the link {}: {}", link, why);
-            }
-        }
+        Promise<Void> done = ((ContextInternal) vertx.getOrCreateContext()).promise();
+        context.runOnContext(ignored -> rounds.runNow(link, true)
+                .compose(synced -> open.require(link).health().offsetErrors().stream()
+                        .findFirst()
+                        .map(error -> Future.<Void>failedFuture(new SourceTrouble(error)))
+                        .orElseGet(Future::succeededFuture))
+                .onComplete(done));
+        return done.future();
     }
 
     // ---- what people ask
@@ -199,6 +152,14 @@ public final class MirrorService {
         return comparisons;
     }
 
+    public MirrorVerifier verifier() {
+        return verifier;
+    }
+
+    public ReversePreparation reversal() {
+        return reversal;
+    }
+
     /** What this node does for the links, by name. */
     public Map<String, OpenLink> links() {
         return open.links();
@@ -206,12 +167,7 @@ public final class MirrorService {
 
     /** Why topics of a link do not come, as far as this node knows. */
     public Map<String, String> troubles(String link) {
-        Map<String, String> all = new HashMap<>(topics.troubles(link));
-        String ofPositions = positionTroubles.get(link);
-        if (ofPositions != null) {
-            all.putIfAbsent("", ofPositions);
-        }
-        return all;
+        return topics.troubles(link);
     }
 
     /**
@@ -229,9 +185,14 @@ public final class MirrorService {
 
     private Future<?> turn(MirrorLink link) {
         MirrorSource source = open.tentative(link);
-        return source.topics(link.topics())
+        return source.topics(link.topics()::takes)
                 .compose(found -> metadata.submit(
                         state -> decisions.mirror(state, link.name(), LinkPlans.sourceTopics(found), true)))
+                .compose(LocalGroups::require)
+                .compose(turned -> source.groupConfigs(link.groups()::takes))
+                .compose(configs -> metadata.submit(
+                        state -> decisions.settings().syncGroups(state, configs.found(), (group, key) -> true)))
+                .compose(LocalGroups::require)
                 .onComplete(done -> source.close());
     }
 
@@ -254,13 +215,19 @@ public final class MirrorService {
                 : Future.succeededFuture(outcome));
     }
 
+    /** Changes an existing link. */
+    public Future<Outcome<MirrorLink>> update(String name, UnaryOperator<MirrorLink> change) {
+        return metadata.submit(state -> MirrorDecisions.update(state, name, change))
+                .map(MirrorService::inner);
+    }
+
     /** Ends a link by which nothing comes any more. */
     public Future<Outcome<MirrorLink>> unlink(String name) {
         return metadata.submit(state -> decisions.unlink(state, name)).map(MirrorService::inner);
     }
 
     /** Makes mirrors this cluster's own, with what they have; the names of those that were mirrors. */
-    public Future<Outcome<List<String>>> promote(String link, NameFilter names) {
+    public Future<Outcome<List<String>>> promote(String link, Predicate<String> names) {
         return metadata.submit(state -> MirrorDecisions.promote(state, link, names));
     }
 }

@@ -5,6 +5,7 @@ import io.millrace.common.Outcome;
 import io.millrace.common.Refusal;
 import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
+import io.millrace.mirror.compare.QuietPeriod;
 import io.millrace.partition.HostedPartition;
 import io.millrace.partition.role.LeaderAnswer;
 import io.millrace.replica.FetchPoint;
@@ -23,26 +24,36 @@ public final class MirroredPartition {
     /** Of the source's log; whoever stands in its first part is about to lose records. */
     private static final int OVERTAKEN_PART = 10;
 
+    /** A healthy source responds twice a second, even without records. */
+    private static final long STALE_MS = 3_000;
+
     private final HostedPartition hosted;
     private final Context context;
     private final Clock clock;
 
     private volatile long sourceEnd = UNKNOWN;
-    /** Last moment at which this node had all that the source had, or at which it began. */
-    private volatile long caughtUpMs;
+    private final TimeLag lag;
+
+    /** When the source last reported its end offset, or when mirroring began. */
+    private volatile long respondedMs;
+
+    /** The writes that were observed at the source, on the monotonic clock. */
+    private volatile QuietPeriod writes = QuietPeriod.NO_WRITES;
 
     private volatile Optional<String> trouble = Optional.empty();
     private volatile long sourceStart;
     /** As it was first heard of. */
     private volatile long firstStart = UNKNOWN;
 
+    private volatile long firstEnd;
     private volatile boolean wasComplete;
 
     MirroredPartition(HostedPartition hosted, Context context, Clock clock) {
         this.hosted = hosted;
         this.context = context;
         this.clock = clock;
-        this.caughtUpMs = clock.monotonicMs();
+        this.respondedMs = clock.monotonicMs();
+        this.lag = new TimeLag(respondedMs);
     }
 
     public TopicId topicId() {
@@ -79,16 +90,31 @@ public final class MirroredPartition {
 
     /** The source's log has these bounds now, for consumers; what was wrong is not any more. */
     public void sourceHas(long start, long end) {
+        long nowMs = clock.monotonicMs();
+        if (sourceEnd != UNKNOWN && end > sourceEnd) {
+            writes = writes.afterWrite(nowMs);
+        }
+        lag.observe(end, end(), nowMs);
+        respondedMs = nowMs;
         sourceStart = start;
         sourceEnd = end;
         if (firstStart == UNKNOWN) {
             firstStart = start;
+            firstEnd = end;
         }
         trouble = Optional.empty();
-        if (missing() == 0) {
-            caughtUpMs = clock.monotonicMs();
+        if (end() >= firstEnd) {
             wasComplete = true;
         }
+    }
+
+    QuietPeriod observedWrites() {
+        return writes;
+    }
+
+    /** Whether {@link #missing} rests on a recent response of the source. */
+    public boolean isCurrent() {
+        return trouble.isEmpty() && sourceEnd != UNKNOWN && clock.monotonicMs() - respondedMs <= STALE_MS;
     }
 
     /** Whether this node has had everything once; before, it makes the first copy. */
@@ -126,9 +152,9 @@ public final class MirroredPartition {
         return Math.max(0, sourceEnd - hosted.snapshot().highWatermark().offset());
     }
 
-    /** For how long this node has not had everything. */
+    /** How far back the writes go that this node may lack. */
     public long behindMs() {
-        return missing() == 0 && trouble.isEmpty() && sourceEnd != UNKNOWN ? 0 : clock.monotonicMs() - caughtUpMs;
+        return missing() == 0 && isCurrent() ? 0 : clock.monotonicMs() - lag.completeAsOfMs();
     }
 
     /** Bytes of the log here. */

@@ -2,6 +2,8 @@ package io.millrace.mirror;
 
 import io.millrace.cluster.ClusterImage;
 import io.millrace.cluster.MirrorLink;
+import io.millrace.cluster.MirrorOptions;
+import io.millrace.cluster.controller.MirrorDecisions;
 import io.millrace.cluster.runtime.ImageListener;
 import io.millrace.cluster.runtime.MetadataCommands;
 import io.millrace.common.Clock;
@@ -46,7 +48,8 @@ public final class OpenLinks implements ImageListener {
             MirrorLink link,
             Optional<MirrorSource> source,
             Optional<String> trouble,
-            Map<Place, MirroredPartition> partitions) {
+            Map<Place, MirroredPartition> partitions,
+            LinkHealth health) {
         private void close() {
             source.ifPresent(open -> {
                 partitions.values().forEach(open::leave);
@@ -76,6 +79,23 @@ public final class OpenLinks implements ImageListener {
     /** The links by name; any thread. */
     public Map<String, OpenLink> links() {
         return Map.copyOf(links);
+    }
+
+    /** @throws SourceTrouble if this node has not opened the link yet */
+    OpenLink require(String link) {
+        OpenLink open = links.get(link);
+        if (open == null) {
+            throw new SourceTrouble("The link '" + link + "' is not open on this node.");
+        }
+        return open;
+    }
+
+    /** The source of a link; fails if the link is not open or its settings are invalid. */
+    Future<MirrorSource> source(String link) {
+        return Future.succeededFuture(link)
+                .map(this::require)
+                .map(open -> open.source()
+                        .orElseThrow(() -> new SourceTrouble(open.trouble().orElseThrow())));
     }
 
     /** Has somebody told whenever this node has followed an image that is about links or their topics. */
@@ -139,7 +159,7 @@ public final class OpenLinks implements ImageListener {
                 .links()
                 .forEach((name, link) -> links.compute(name, (key, open) -> {
                     OpenLink known = open == null ? open(link) : open;
-                    return new OpenLink(link, known.source(), known.trouble(), known.partitions());
+                    return new OpenLink(link, known.source(), known.trouble(), known.partitions(), known.health());
                 }));
         Map<String, Map<Place, HostedPartition>> wanted = new HashMap<>();
         image.mirrors().topics().forEach((id, mirror) -> {
@@ -154,16 +174,43 @@ public final class OpenLinks implements ImageListener {
                                                         .put(new Place(id, partition.partition()), hosted))));
             }
         });
-        links.forEach((name, open) -> follow(open, wanted.getOrDefault(name, Map.of())));
+        links.forEach((name, open) -> {
+            Map<Place, HostedPartition> led = wanted.getOrDefault(name, Map.of());
+            open.source()
+                    .ifPresent(source -> source.limit(
+                            open.link().options().paused(), throttleShare(image, open.link(), led.size())));
+            follow(open, led);
+        });
+    }
+
+    /** Each node gets the part of the throttle that matches its part of the mirrored partitions. */
+    private static long throttleShare(ClusterImage image, MirrorLink link, int ledHere) {
+        long throttle = link.options().maxBytesPerSecond();
+        if (throttle == MirrorOptions.UNTHROTTLED) {
+            return throttle;
+        }
+        int all = MirrorDecisions.following(image, link.name()).stream()
+                .mapToInt(topic -> topic.partitions().size())
+                .sum();
+        return Math.max(1, (long) ((double) throttle * ledHere / Math.max(1, all)));
     }
 
     private OpenLink open(MirrorLink link) {
         try {
             return new OpenLink(
-                    link, Optional.of(sources.open(link, terms::raise)), Optional.empty(), new ConcurrentHashMap<>());
+                    link,
+                    Optional.of(sources.open(link, terms::raise)),
+                    Optional.empty(),
+                    new ConcurrentHashMap<>(),
+                    new LinkHealth(clock));
         } catch (SourceTrouble unusable) {
             log.warn("Nothing comes by the link {}: {}", link.name(), unusable.sentence());
-            return new OpenLink(link, Optional.empty(), Optional.of(unusable.sentence()), new ConcurrentHashMap<>());
+            return new OpenLink(
+                    link,
+                    Optional.empty(),
+                    Optional.of(unusable.sentence()),
+                    new ConcurrentHashMap<>(),
+                    new LinkHealth(clock));
         }
     }
 

@@ -2,6 +2,7 @@ package io.millrace.mirror;
 
 import io.millrace.cluster.ClusterImage;
 import io.millrace.cluster.MirrorLink;
+import io.millrace.cluster.MirrorTopic;
 import io.millrace.common.ActiveProducer;
 import io.millrace.common.Outcome;
 import io.millrace.partition.HostedPartition;
@@ -60,7 +61,7 @@ final class OpenTransactions {
             List<Future<?>> written = new ArrayList<>();
             if (outcome instanceof Outcome.Done<List<ActiveProducer>> producers) {
                 for (ActiveProducer producer : producers.value()) {
-                    if (producer.transactionFirstOffset() >= 0 && !isOwn(producer.producerId(), link)) {
+                    if (producer.transactionFirstOffset() >= 0 && beganAtSource(hosted, producer, link)) {
                         log.info(
                                 "{}: the transaction of producer {} that was open at the source from offset {} on is aborted",
                                 hosted.topicPartition(),
@@ -78,6 +79,15 @@ final class OpenTransactions {
             }
             return Future.join(written).mapEmpty();
         });
+    }
+
+    /** The producer ID alone does not show it: this cluster may have issued IDs from the source's range before the link existed. */
+    private static boolean beganAtSource(HostedPartition hosted, ActiveProducer producer, MirrorLink link) {
+        return hosted.log()
+                .epochOf(producer.transactionFirstOffset())
+                .map(epoch ->
+                        epoch <= MirrorTopic.lastMirroredEpoch(hosted.snapshot().leaderEpoch()))
+                .orElseGet(() -> !isOwn(producer.producerId(), link));
     }
 
     /** Its coordinator is in this cluster, and ends it. */

@@ -3,6 +3,7 @@ package io.millrace.mirror;
 import io.millrace.cluster.ClusterImage;
 import io.millrace.cluster.TopicRegistration;
 import io.millrace.common.TopicPartition;
+import io.millrace.mirror.compare.OffsetRange;
 import io.millrace.service.group.LogViews;
 import io.vertx.core.Future;
 import java.util.HashMap;
@@ -15,6 +16,17 @@ final class OwnRecords {
 
     /** Records by topic, 0 where the source has everything; without topics that are not here, or follow a source already. */
     static Future<Map<String, Long>> count(
+            ClusterImage image, List<String> topics, LogViews logs, MirrorSource source) {
+        return find(image, topics, logs, source).map(ranges -> {
+            Map<String, Long> own = new HashMap<>();
+            ranges.forEach((partition, range) ->
+                    own.merge(partition.topic(), range.endExclusive() - range.start(), Long::sum));
+            return own;
+        });
+    }
+
+    /** For each partition, the offsets from where the two logs diverge to the end of the local one. */
+    static Future<Map<TopicPartition, OffsetRange>> find(
             ClusterImage image, List<String> topics, LogViews logs, MirrorSource source) {
         Map<TopicPartition, Integer> terms = new HashMap<>();
         for (String name : topics) {
@@ -34,9 +46,9 @@ final class OwnRecords {
             Map<TopicPartition, LogTip> tips = new HashMap<>();
             terms.forEach((partition, term) -> tips.put(partition, new LogTip(ends.getOrDefault(partition, 0L), term)));
             return source.sharedEnds(tips).map(shared -> {
-                Map<String, Long> own = new HashMap<>();
+                Map<TopicPartition, OffsetRange> own = new HashMap<>();
                 ends.forEach((partition, end) ->
-                        own.merge(partition.topic(), end - shared.getOrDefault(partition, end), Long::sum));
+                        own.put(partition, new OffsetRange(shared.getOrDefault(partition, end), end)));
                 return own;
             });
         });

@@ -4,22 +4,23 @@ import io.millrace.cluster.ClusterView;
 import io.millrace.cluster.NameFilter;
 import io.millrace.cluster.TopicRegistration;
 import io.millrace.cluster.controller.MirrorDecisions;
-import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
 import io.millrace.mirror.MirrorSource.FoundTopic;
-import io.millrace.mirror.OpenLinks.OpenLink;
 import io.millrace.service.group.LogViews;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import java.util.Collection;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Compares topics that follow their source with it, before they become this cluster's own. Thread-safe because it has no state. */
 public final class SourceComparisons {
-    /** A producer that writes less than once in this time is not noticed before a cut-over, but told of after it. */
+    /** Between two comparisons. Slower producers are detected by their {@link io.millrace.mirror.compare.QuietPeriod}. */
     private static final long QUIET_MS = 1_000;
 
     private final Vertx vertx;
@@ -38,14 +39,18 @@ public final class SourceComparisons {
      * Where logs end at a source, and how many records of them are not here. Immutable.
      *
      * @param missing without partitions that have everything
+     * @param topics the mirrored topics that were compared, including those that the source has deleted
      */
     public record Comparison(
-            Map<TopicPartition, Long> sourceEnds, Map<TopicPartition, Long> missing, List<String> remade) {
+            Map<TopicPartition, Long> sourceEnds,
+            Map<TopicPartition, Long> missing,
+            List<String> remade,
+            Set<String> topics) {
         /** How many offsets the source wrote after an earlier comparison, without partitions that are as they were. */
         public Map<TopicPartition, Long> writtenSince(Comparison earlier) {
             Map<TopicPartition, Long> more = new HashMap<>();
             sourceEnds.forEach((partition, end) -> {
-                long before = earlier.sourceEnds().getOrDefault(partition, end);
+                long before = earlier.sourceEnds().getOrDefault(partition, 0L);
                 if (end > before) {
                     more.put(partition, end - before);
                 }
@@ -59,37 +64,42 @@ public final class SourceComparisons {
         List<TopicRegistration> following = MirrorDecisions.following(cluster.image(), link).stream()
                 .filter(topic -> names.takes(topic.name()))
                 .toList();
-        List<TopicPartition> partitions = following.stream()
-                .flatMap(topic -> topic.partitions().stream()
-                        .map(partition -> new TopicPartition(topic.name(), partition.partition())))
-                .toList();
-        // First there, then here: what is written in between does not count as missing.
-        return sourceEnds(link, partitions)
-                .compose(there -> logs.ends(partitions)
-                        .compose(here -> remade(link, names, following).map(remade -> {
-                            Map<TopicPartition, Long> missing = new HashMap<>();
-                            there.forEach((partition, end) -> {
-                                long left = end - here.getOrDefault(partition, 0L);
-                                if (left > 0) {
-                                    missing.put(partition, left);
-                                }
-                            });
-                            return new Comparison(there, missing, remade);
-                        })));
+        Map<String, TopicRegistration> byName =
+                following.stream().collect(Collectors.toMap(TopicRegistration::name, topic -> topic));
+        return open.source(link)
+                .compose(source -> source.topics(byName::containsKey).compose(found -> {
+                    List<TopicPartition> partitions = new ArrayList<>();
+                    List<String> remade = new ArrayList<>();
+                    for (FoundTopic topic : found) {
+                        if (topic.id()
+                                .equals(Objects.requireNonNull(byName.get(topic.name()))
+                                        .id())) {
+                            IntStream.range(0, topic.partitions())
+                                    .forEach(partition -> partitions.add(new TopicPartition(topic.name(), partition)));
+                        } else {
+                            remade.add(topic.name());
+                        }
+                    }
+                    // First there, then here: what is written in between does not count as missing.
+                    return source.ends(partitions)
+                            .compose(there -> logs.ends(partitions)
+                                    .map(here -> new Comparison(
+                                            there,
+                                            missing(there, here),
+                                            remade.stream().sorted().toList(),
+                                            byName.keySet())));
+                }));
     }
 
-    /** Topics that are other ones at the source by now: nothing of these is here, and their offsets say nothing. */
-    private Future<List<String>> remade(String link, NameFilter names, List<TopicRegistration> following) {
-        Map<String, TopicId> here = new HashMap<>();
-        following.forEach(topic -> here.put(topic.name(), topic.id()));
-        return source(link)
-                .compose(source -> source.topics(names))
-                .map(found -> found.stream()
-                        .filter(topic ->
-                                here.containsKey(topic.name()) && !topic.id().equals(here.get(topic.name())))
-                        .map(FoundTopic::name)
-                        .sorted()
-                        .toList());
+    private static Map<TopicPartition, Long> missing(Map<TopicPartition, Long> there, Map<TopicPartition, Long> here) {
+        Map<TopicPartition, Long> missing = new HashMap<>();
+        there.forEach((partition, end) -> {
+            long left = end - here.getOrDefault(partition, 0L);
+            if (left > 0) {
+                missing.put(partition, left);
+            }
+        });
+        return missing;
     }
 
     /** Compares them again, late enough to see whether somebody still writes to the source. */
@@ -97,32 +107,20 @@ public final class SourceComparisons {
         return vertx.timer(QUIET_MS).compose(passed -> compare(link, names));
     }
 
-    private Future<Map<TopicPartition, Long>> sourceEnds(String link, Collection<TopicPartition> partitions) {
-        return source(link)
-                .compose(source ->
-                        partitions.isEmpty() ? Future.succeededFuture(Map.of()) : source.ends(List.copyOf(partitions)));
-    }
-
     /** How many groups of the source stand here where they stand there. */
     public Future<Integer> groups(String link) {
-        return source(link).compose(MirrorSource::groups).map(found -> (int) found.stream()
+        return open.source(link).compose(MirrorSource::groups).map(found -> (int) found.stream()
                 .filter(group -> cluster.image().mirrors().links().values().stream()
                         .anyMatch(known ->
                                 known.name().equals(link) && known.groups().takes(group.id())))
                 .count());
     }
 
-    private Future<MirrorSource> source(String link) {
-        return Optional.ofNullable(open.links().get(link))
-                .flatMap(OpenLink::source)
-                .map(Future::succeededFuture)
-                .orElseGet(() ->
-                        Future.failedFuture(new SourceTrouble("The link '" + link + "' is not open on this node.")));
-    }
-
     /** Records that were written at the source since a comparison: nobody copies them any more, once the topics are this cluster's own. */
     public Future<Map<TopicPartition, Long>> writtenSince(String link, Comparison comparison) {
-        return sourceEnds(link, comparison.sourceEnds().keySet())
-                .map(now -> new Comparison(now, Map.of(), List.of()).writtenSince(comparison));
+        return open.source(link)
+                .compose(source ->
+                        source.ends(List.copyOf(comparison.sourceEnds().keySet())))
+                .map(now -> new Comparison(now, Map.of(), List.of(), Set.of()).writtenSince(comparison));
     }
 }

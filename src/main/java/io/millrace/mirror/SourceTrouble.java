@@ -12,6 +12,11 @@ public final class SourceTrouble extends RuntimeException {
         super(sentence, cause);
     }
 
+    /** The message for users about any failure of a request to a source. */
+    public static String messageOf(Throwable failure) {
+        return failure instanceof SourceTrouble trouble ? trouble.sentence() : failure.toString();
+    }
+
     /** The sentence. */
     public String sentence() {
         return String.valueOf(getMessage());

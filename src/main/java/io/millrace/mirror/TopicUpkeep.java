@@ -48,12 +48,23 @@ final class TopicUpkeep {
         return troubles.getOrDefault(link, Map.of());
     }
 
+    void retain(Set<String> links) {
+        seen.keySet().retainAll(links);
+        troubles.keySet().retainAll(links);
+    }
+
+    /** Another node is the controller now, so what this one knows of a link gets stale. */
+    void forget(String link) {
+        seen.remove(link);
+        troubles.remove(link);
+    }
+
     /** Looks at the source once. */
     Future<Void> look(MirrorLink link, MirrorSource source) {
-        return source.topics(link.topics())
+        return source.topics(link.topics()::takes)
                 .compose(found -> mirror(link.name(), found))
                 .otherwise(failed -> {
-                    String why = failed instanceof SourceTrouble trouble ? trouble.sentence() : failed.toString();
+                    String why = SourceTrouble.messageOf(failed);
                     if (!source.isClosed()) {
                         note(link.name(), Map.of("", why));
                     }
@@ -66,7 +77,11 @@ final class TopicUpkeep {
         List<SourceTopic> topics = new ArrayList<>();
         Map<String, Map<String, String>> now = new HashMap<>();
         for (FoundTopic topic : found) {
-            now.put(topic.name(), topic.settings());
+            // Configs that cannot be read this time must not hide a change, or pass for one, next time.
+            Map<String, String> known = topic.settings().isEmpty() ? before.get(topic.name()) : topic.settings();
+            if (known != null) {
+                now.put(topic.name(), known);
+            }
             topics.add(sourceTopic(topic, changed(before.get(topic.name()), topic.settings())));
         }
         Map<String, String> refused = new HashMap<>();
@@ -88,7 +103,7 @@ final class TopicUpkeep {
     }
 
     /** Such a copy may delete what the source keeps. */
-    private static String unseenSettings(String topic) {
+    static String unseenSettings(String topic) {
         return "The settings of " + topic
                 + " cannot be seen at the source, so its copy does not follow them: the link's user"
                 + " there needs DESCRIBE_CONFIGS on the topic.";

@@ -9,7 +9,7 @@
  * </pre>
  *
  * <p>A mirrored partition is led here like any other, and its own followers copy it as always; its leader gets the records from outside, with
- * the offsets, leader epochs and bytes that they have there. May depend on partition, cluster, service, coordinator.group.command,
+ * the offsets, leader epochs and bytes that they have there. May depend on partition, cluster, service, share, mirror.compare, coordinator.group.command,
  * replica, storage, record, config and common.
  */
 @NullMarked

@@ -61,7 +61,7 @@ final class Mirrors {
                         node.random(),
                         directory,
                         groups,
-                        shares::alter,
+                        shares,
                         logs,
                         markers,
                         positionsTopic,

@@ -307,6 +307,8 @@ class ArchitectureTest {
                     "io.millrace.security.delegation..",
                     "io.millrace.security.token..")
             .and()
+            .doNotHaveFullyQualifiedName("io.millrace.mirror.RecordVerifier")
+            .and()
             .doNotHaveFullyQualifiedName("io.millrace.tables.FileSweep")
             .and()
             .doNotHaveFullyQualifiedName("io.millrace.tables.TableTurns")

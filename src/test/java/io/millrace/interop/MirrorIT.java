@@ -92,6 +92,7 @@ class MirrorIT {
                                 "/admin/mirrors/source/promote",
                                 new JsonObject()
                                         .put("topics", new JsonArray().add(topic))
+                                        .put("quiet_ms", 0)
                                         .encode()),
                 found -> found.status() != 409);
         assertThat(answer.status()).as(answer.body()).isEqualTo(200);

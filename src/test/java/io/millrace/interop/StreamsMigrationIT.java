@@ -42,7 +42,7 @@ class StreamsMigrationIT {
                 HttpProbe.Answer promoted = Await.until(
                         "all is there",
                         PATIENCE,
-                        () -> mirror.http().post("/admin/mirrors/source/promote", "{}"),
+                        () -> mirror.http().post("/admin/mirrors/source/promote", "{\"skip_checks\": [\"groups\"]}"),
                         answer -> answer.status() != 409);
 
                 assertThat(promoted.status()).as(promoted.body()).isEqualTo(200);

@@ -37,7 +37,8 @@ class MirrorFindingsTest {
         partition =
                 new MirroredPartition(node.directory.find(id, 0).orElseThrow(), node.vertx.getOrCreateContext(), clock);
         MirrorLink link = new MirrorLink("east", Map.of(), NameFilter.ALL, NameFilter.ALL, 0);
-        OpenLink open = new OpenLink(link, Optional.empty(), Optional.empty(), Map.of(new Place(id, 0), partition));
+        OpenLink open = new OpenLink(
+                link, Optional.empty(), Optional.empty(), Map.of(new Place(id, 0), partition), new LinkHealth(clock));
         findings = new MirrorFindings(() -> Map.of("east", open), BEHIND_MAX_MS);
     }
 

@@ -71,7 +71,10 @@ class MirrorOfMillraceTest {
                 () -> node.http()
                         .post(
                                 "/admin/mirrors/other/promote",
-                                new JsonObject().put("now", now).encode()),
+                                new JsonObject()
+                                        .put("now", now)
+                                        .put("quiet_ms", 0)
+                                        .encode()),
                 found -> found.status() != 409);
         assertThat(answer.json().getJsonArray("promoted")).as(answer.body()).containsExactly("orders");
     }

@@ -73,9 +73,16 @@ final class Links {
         node.delete(PATH + "/" + NodeHttp.escaped(link));
     }
 
-    /** Makes topics this cluster's own; refused while records are missing, unless {@code now}. */
-    NodeHttp.Answer promote(String link, List<String> topics, boolean now) throws InterruptedException {
-        JsonObject body = new JsonObject().put("topics", new JsonArray(topics)).put("now", now);
+    JsonObject update(String link, JsonObject changes) throws InterruptedException {
+        return expect(node.send("PATCH", PATH + "/" + NodeHttp.escaped(link), changes.encode()));
+    }
+
+    JsonObject verify(String link, JsonObject scope) throws InterruptedException {
+        return node.post(PATH + "/" + NodeHttp.escaped(link) + "/verify", scope);
+    }
+
+    /** Makes topics this cluster's own; rejected while the verification fails, unless the body has {@code now}. */
+    NodeHttp.Answer promote(String link, JsonObject body) throws InterruptedException {
         return node.send("POST", PATH + "/" + NodeHttp.escaped(link) + "/promote", body.encode());
     }
 

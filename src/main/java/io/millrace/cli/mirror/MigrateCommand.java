@@ -8,11 +8,13 @@ import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.cli.terminal.Wording;
 import io.millrace.common.Clock;
+import io.millrace.mirror.compare.Difference.Check;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -24,7 +26,8 @@ import picocli.CommandLine.Option;
             "Lead a running Kafka cluster over to this one: topics with their offsets, and the positions of groups.",
             "",
             "  millrace migrate --from kafka:9092    shows a plan, asks, copies, and shows how far it is",
-            "  millrace migrate --cut-over           once producers are stopped: makes everything writable here",
+            "  millrace migrate --verify             compares both clusters",
+            "  millrace migrate --cut-over           once clients are stopped: makes everything writable here",
             "  millrace migrate --undo               before that: removes the copies again",
             "",
             "The other cluster is only read. Until the cut-over it goes on as if nothing had happened, and so may its clients."
@@ -45,12 +48,15 @@ public final class MigrateCommand implements Callable<Integer> {
     private boolean undo;
 
     @Option(
-            names = "--wait",
-            paramLabel = "duration",
-            defaultValue = "60s",
-            description =
-                    "With --cut-over: how long to wait until nothing is missing, such as 30s or 10m. Default: ${DEFAULT-VALUE}.")
-    private Duration patience = Duration.ofMinutes(1);
+            names = "--verify",
+            description = "Compare both clusters. Exits with 1 if anything differs or could not be compared.")
+    private boolean verify;
+
+    @Mixin
+    private CutOverOptions cutOverOptions = new CutOverOptions();
+
+    @Mixin
+    private CheckOptions checks = new CheckOptions();
 
     @Option(names = "--dry-run", description = "Only show the plan.")
     private boolean dryRun;
@@ -70,16 +76,21 @@ public final class MigrateCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException, IOException {
-        if (cutOver && undo) {
-            throw CommandFailure.usage("--cut-over and --undo exclude each other.");
+        if (Stream.of(cutOver, undo, verify).filter(given -> given).count() > 1) {
+            throw CommandFailure.usage("--cut-over, --undo and --verify exclude each other.");
         }
+        if (dryRun && (cutOver || undo)) {
+            throw CommandFailure.usage(
+                    "--dry-run only shows the plan of --from. To check a cut-over in advance, use --verify.");
+        }
+        Set<Check> skipped = checks.skipped();
         Links links = new Links(options.node());
         boolean begun =
                 links.all().stream().anyMatch(link -> link.getString("name").equals(LINK));
-        if (cutOver || undo || !source.isGiven()) {
+        if (cutOver || undo || verify || !source.isGiven()) {
             if (!begun) {
                 throw source.isGiven()
-                        ? CommandFailure.usage("Copy first: leave out --cut-over and --undo.")
+                        ? CommandFailure.usage("Copy first: leave out --cut-over, --undo and --verify.")
                         : CommandFailure.usage(
                                 "No migration is under way. Begin one with: millrace migrate --from host:port");
             }
@@ -90,9 +101,25 @@ public final class MigrateCommand implements Callable<Integer> {
             }
         }
         if (cutOver) {
-            return cutOver(links);
+            return cutOver(links, skipped);
         }
-        return undo ? undo(links) : new MigrationTable(console, clock, links, LINK).show();
+        if (verify) {
+            return MirrorVerifyCommand.report(
+                    console, Verification.run(links, clock, LINK, List.of(), skipped, Verification.SETTLE));
+        }
+        return undo ? undo(links) : show(links, skipped);
+    }
+
+    private int show(Links links, Set<Check> skipped) throws InterruptedException {
+        JsonObject link = new MigrationTable(console, clock, links, LINK).awaitVerified(skipped);
+        console.note(
+                link.getLong("following") == 0
+                        ? "Nothing is copied any more: " + Wording.count(link.getLong("own"), "topic")
+                                + " can be written here since the cut-over. 'millrace mirror delete " + LINK
+                                + "' forgets the other cluster."
+                        : "Everything is here, and what is written to the other cluster follows. When producers and consumers are"
+                                + " stopped: millrace migrate --cut-over");
+        return ExitCode.OK;
     }
 
     private void begin(Links links) throws InterruptedException, IOException {
@@ -106,8 +133,11 @@ public final class MigrateCommand implements Callable<Integer> {
         }
     }
 
-    private int cutOver(Links links) throws InterruptedException {
-        List<String> promoted = new TakeOver(console, clock, links).finish(LINK, List.of("*"), patience);
+    private int cutOver(Links links, Set<Check> skipped) throws InterruptedException {
+        List<String> promoted = new TakeOver(console, clock, links).finish(LINK, List.of("*"), cutOverOptions, skipped);
+        if (promoted.isEmpty() && links.one(LINK).getLong("own") == 0) {
+            throw CommandFailure.failed("No topic was migrated. 'millrace mirror describe " + LINK + "' shows why.");
+        }
         console.note(
                 promoted.isEmpty()
                         ? "Everything was writable here already."
@@ -119,7 +149,14 @@ public final class MigrateCommand implements Callable<Integer> {
     }
 
     private int undo(Links links) throws InterruptedException, IOException {
-        List<String> copies = Links.objects(links.one(LINK).getJsonArray("topics")).stream()
+        JsonObject link = links.one(LINK);
+        if (link.getLong("own") > 0) {
+            throw CommandFailure.failed(
+                    "The migration cannot be undone after the cut-over: " + Wording.count(link.getLong("own"), "topic")
+                            + " may have records that only this cluster has. 'millrace mirror back' writes them to the other cluster, and"
+                            + " 'millrace mirror delete " + LINK + "' removes the link.");
+        }
+        List<String> copies = Links.objects(link.getJsonArray("topics")).stream()
                 .filter(topic -> topic.getString("state").equals("follows"))
                 .map(topic -> topic.getString("topic"))
                 .toList();

@@ -1,21 +1,26 @@
 package io.millrace.cli.mirror;
 
+import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
-import io.millrace.cli.terminal.ExitCode;
 import io.millrace.cli.terminal.Table;
 import io.millrace.cli.terminal.Wording;
 import io.millrace.common.Clock;
+import io.millrace.mirror.compare.Difference.Check;
 import io.vertx.core.json.JsonObject;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
+import java.util.function.Predicate;
 
 /** Shows how a migration goes on until everything is here. Confined to its command. */
 final class MigrationTable {
     private static final long LOOK_MS = 1_000;
+    private static final long CAUGHT_UP_MS = 2_000;
     private static final int ROWS = 15;
     /** Older looks say little of how quick it is now. */
     private static final int LOOKS = 10;
@@ -36,51 +41,65 @@ final class MigrationTable {
         this.link = link;
     }
 
-    /** Returns when everything that the other cluster has is here. */
-    int show() throws InterruptedException {
-        boolean terminal = Console.isTerminal();
+    /** Shows the progress until the mirror has caught up, then verifies it. Returns the status of the link, or ends the command. */
+    JsonObject awaitVerified(Set<Check> skipped) throws InterruptedException {
+        long deadlineMs = clock.monotonicMs() + Verification.SETTLE.toMillis();
         while (true) {
             JsonObject now = links.again(link);
             List<JsonObject> topics = Links.objects(now.getJsonArray("topics"));
-            if (!topics.isEmpty()
-                    && topics.stream()
-                            .noneMatch(topic -> topic.getString("state").equals("follows"))) {
-                console.note("Nothing is copied any more: " + Wording.count(topics.size(), "topic")
-                        + " can be written here since the cut-over. 'millrace mirror delete " + link
-                        + "' forgets the other cluster.");
-                return ExitCode.OK;
+            if (now.getLong("following") > 0 || topics.isEmpty()) {
+                print(now, topics);
             }
-            looks.addLast(new Look(clock.monotonicMs(), sum(topics, "end"), sum(topics, "bytes")));
-            if (looks.size() > LOOKS) {
-                looks.removeFirst();
+            if (now.getBoolean("paused", false)) {
+                throw CommandFailure.failed("The link is paused. Resume it with: millrace mirror resume " + link);
             }
-            List<String> lines = new ArrayList<>(terminal ? rows(topics) : List.of());
-            lines.add(total(now));
-            lines.addAll(MirrorDescribeCommand.troubles(now));
-            if (terminal && !shown.isEmpty()) {
-                console.takeBack(shown.size());
-            }
-            if (terminal || !lines.equals(shown)) {
-                lines.forEach(console::note);
-            }
-            shown = lines;
-            if (isComplete(topics)) {
-                console.note("Everything is here, and what is written to the other cluster follows. When producers are"
-                        + " stopped: millrace migrate --cut-over");
-                return ExitCode.OK;
+            boolean expired = clock.monotonicMs() >= deadlineMs;
+            if (!topics.stream().allMatch(MigrationTable::isSettled)) {
+                deadlineMs = clock.monotonicMs() + Verification.SETTLE.toMillis();
+            } else if (!topics.isEmpty() || expired) {
+                Verification result = Verification.run(links, clock, link, List.of(), skipped, Duration.ZERO);
+                if (!result.blocks() || expired) {
+                    result.require(
+                            console,
+                            "The link keeps running. Remove the causes, then check with 'millrace mirror verify " + link
+                                    + "'.");
+                    if (topics.isEmpty()) {
+                        throw CommandFailure.failed(
+                                "No topic is mirrored: the source has none that the link selects and its user may describe.");
+                    }
+                    return now;
+                }
             }
             Thread.sleep(LOOK_MS);
         }
     }
 
-    /** Partitions of which nobody knows yet how long they are count as missing. */
-    private static boolean isComplete(List<JsonObject> topics) {
-        return !topics.isEmpty()
-                && topics.stream()
-                        .filter(topic -> topic.getString("state").equals("follows"))
-                        .allMatch(topic -> topic.getLong("ms_behind") < 2_000
-                                && Links.objects(topic.getJsonArray("partitions")).stream()
-                                        .allMatch(partition -> partition.getValue("source_end") != null));
+    private void print(JsonObject now, List<JsonObject> topics) {
+        boolean terminal = Console.isTerminal();
+        looks.addLast(new Look(clock.monotonicMs(), sum(topics, "end"), sum(topics, "bytes")));
+        if (looks.size() > LOOKS) {
+            looks.removeFirst();
+        }
+        List<String> lines = new ArrayList<>(terminal ? rows(topics) : List.of());
+        lines.add(total(now));
+        lines.addAll(MirrorDescribeCommand.troubles(now));
+        if (terminal && !shown.isEmpty()) {
+            console.takeBack(shown.size());
+        }
+        if (terminal || !lines.equals(shown)) {
+            lines.forEach(console::note);
+        }
+        shown = lines;
+    }
+
+    /** Whether waiting brings no more: each partition has caught up, or has an error. */
+    private static boolean isSettled(JsonObject topic) {
+        List<JsonObject> partitions = Links.objects(topic.getJsonArray("partitions"));
+        Predicate<JsonObject> failed = partition -> partition.getString("trouble") != null;
+        Predicate<JsonObject> caughtUp = partition ->
+                !partition.getBoolean("first_copy", false) && partition.getLong("ms_behind") < CAUGHT_UP_MS;
+        return (topic.getBoolean("lag_known", true) || partitions.stream().anyMatch(failed))
+                && partitions.stream().allMatch(caughtUp.or(failed));
     }
 
     private static List<String> rows(List<JsonObject> topics) {

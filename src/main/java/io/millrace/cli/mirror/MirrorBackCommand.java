@@ -8,27 +8,25 @@ import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.cli.terminal.Wording;
 import io.millrace.common.Clock;
+import io.millrace.mirror.compare.Difference;
+import io.millrace.mirror.compare.Difference.Check;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
-import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
-import org.apache.kafka.clients.admin.ListTopicsOptions;
-import org.apache.kafka.clients.admin.TopicListing;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.InvalidProducerEpochException;
 import org.apache.kafka.common.errors.ProducerFencedException;
 import picocli.CommandLine.Command;
@@ -72,8 +70,20 @@ final class MirrorBackCommand implements Callable<Integer> {
 
     @Option(
             names = "--finish",
-            description = "End when nothing is missing there: producers of this cluster have to be stopped.")
+            description =
+                    "End when nothing is missing there, and verify that. Producers of this cluster have to be stopped.")
     private boolean finish;
+
+    @Option(
+            names = "--quiet-period",
+            paramLabel = "duration",
+            description =
+                    "With --finish: how long this cluster must have had no writes. Default: twice the longest recent pause between writes,"
+                            + " at least 5s and at most 45s.")
+    private Optional<Duration> quietPeriod = Optional.empty();
+
+    @Mixin
+    private CheckOptions checks = new CheckOptions();
 
     @Option(
             names = {"-y", "--yes"},
@@ -84,6 +94,8 @@ final class MirrorBackCommand implements Callable<Integer> {
     private ClientOptions options = new ClientOptions();
 
     private long written;
+    private long deleted;
+    private String waitingFor = "";
 
     MirrorBackCommand(Console console, Clock clock) {
         this.console = console;
@@ -97,17 +109,14 @@ final class MirrorBackCommand implements Callable<Integer> {
         there.put("bootstrap.servers", to);
         there.putIfAbsent("request.timeout.ms", Integer.toString(options.timeoutMs()));
         there.putIfAbsent("default.api.timeout.ms", there.get("request.timeout.ms"));
-        try (Admin here = options.admin()) {
-            Set<TopicPartition> partitions = partitions(here, there);
-            Confirmation.require(
-                    console,
-                    List.of("What is new here is written to " + to + ", where nobody else may write to these topics: "
-                            + Wording.names(partitions.stream()
-                                    .map(TopicPartition::topic)
-                                    .distinct()
-                                    .toList())),
-                    yes);
-            keepWriting(partitions, here, there);
+        NamePatterns wanted = new NamePatterns(topics);
+        NamePatterns unwanted = new NamePatterns(withoutTopics);
+        Set<Check> skipped = checks.skipped();
+        try (Admin here = options.admin();
+                Admin other = Admin.create(there)) {
+            BackTopics selection = new BackTopics(here, other, name -> wanted.take(name) && !unwanted.take(name));
+            Confirmation.require(console, plan(selection.find()), yes);
+            keepWriting(new BackVerifier(selection, options.properties(Map.of()), there), skipped);
             return ExitCode.OK;
         } catch (ExecutionException | KafkaException failed) {
             throw isReplaced(failed)
@@ -117,6 +126,25 @@ final class MirrorBackCommand implements Callable<Integer> {
                             failed)
                     : ClientErrors.explain(failed);
         }
+    }
+
+    private List<String> plan(BackTopics.Found found) {
+        if (found.shared().isEmpty()) {
+            throw CommandFailure.failed(
+                    "No topic of this cluster came from " + to + ": the ids of topics are compared, not their names.");
+        }
+        List<String> plan = new ArrayList<>();
+        plan.add("What is new here is written to " + to + ", where nobody else may write to these topics: "
+                + Wording.names(List.copyOf(found.shared().keySet())));
+        if (!found.growing().isEmpty()) {
+            plan.add("Partitions that were added here are added there too: "
+                    + Wording.names(List.copyOf(found.growing())));
+        }
+        if (!found.onlyHere().isEmpty()) {
+            plan.add("These topics did not come from there and do not go back: "
+                    + Wording.names(List.copyOf(found.onlyHere().keySet())));
+        }
+        return plan;
     }
 
     private static boolean isReplaced(Throwable failed) {
@@ -129,15 +157,23 @@ final class MirrorBackCommand implements Callable<Integer> {
     }
 
     /** A cluster that is away for a while is waited for: this runs for as long as the other one stands. */
-    private void keepWriting(Set<TopicPartition> partitions, Admin here, Map<String, Object> there)
+    private void keepWriting(BackVerifier verifier, Set<Check> skipped)
             throws ExecutionException, InterruptedException {
         boolean begun = false;
         while (true) {
-            try (WayBack back = new WayBack(options.properties(Map.of()), there)) {
-                back.begin(partitions);
+            try (WayBack back = new WayBack(verifier.settingsHere(), verifier.settingsThere())) {
+                BackTopics.Found found = verifier.topics().find();
+                verifier.topics().addPartitions(found);
+                begun |= !found.growing().isEmpty(); // The new partitions may not have leaders yet.
+                back.begin(found.partitions());
                 begun = true;
-                write(back, here);
-                return;
+                try {
+                    if (write(back, verifier, found, skipped)) {
+                        return;
+                    }
+                } finally {
+                    deleted += back.deleted();
+                }
             } catch (ExecutionException | KafkaException failed) {
                 Optional<String> passing = PassingTrouble.of(failed);
                 if (!begun || passing.isEmpty()) {
@@ -150,60 +186,68 @@ final class MirrorBackCommand implements Callable<Integer> {
         }
     }
 
-    /** Of topics that both clusters have: one that was made anew on either side has other records. */
-    private Set<TopicPartition> partitions(Admin here, Map<String, Object> there)
+    /** Returns true once it has finished, and false when the partitions have changed and it has to begin again. */
+    private boolean write(WayBack back, BackVerifier verifier, BackTopics.Found begun, Set<Check> skipped)
             throws ExecutionException, InterruptedException {
-        NamePatterns wanted = new NamePatterns(topics);
-        NamePatterns unwanted = new NamePatterns(withoutTopics);
-        Set<TopicPartition> partitions = new HashSet<>();
-        try (Admin other = Admin.create(there)) {
-            Set<Uuid> ids = new HashSet<>();
-            other.listTopics().listings().get().forEach(topic -> ids.add(topic.topicId()));
-            Set<String> names = new TreeSet<>();
-            for (TopicListing topic : here.listTopics(new ListTopicsOptions().listInternal(false))
-                    .listings()
-                    .get()) {
-                if (ids.contains(topic.topicId()) && wanted.take(topic.name()) && !unwanted.take(topic.name())) {
-                    names.add(topic.name());
-                }
-            }
-            other.describeTopics(names)
-                    .allTopicNames()
-                    .get()
-                    .forEach((name, topic) -> IntStream.range(
-                                    0, topic.partitions().size())
-                            .forEach(partition -> partitions.add(new TopicPartition(name, partition))));
-        }
-        if (partitions.isEmpty()) {
-            throw CommandFailure.failed(
-                    "No topic of this cluster came from " + to + ": the ids of topics are compared, not their names.");
-        }
-        return partitions;
-    }
-
-    private void write(WayBack back, Admin here) throws ExecutionException, InterruptedException {
-        long nextMs = clock.monotonicMs();
+        long nextStatusMs = clock.monotonicMs();
         while (true) {
             int records = back.step();
             written += records;
-            boolean done = finish && records == 0 && back.missing() == 0;
-            if (done || clock.monotonicMs() >= nextMs) {
-                List<String> own = back.bringPositions(positions(here));
-                console.note(Wording.count(written, "record") + " went back, " + back.missing()
-                        + " offsets are missing there."
-                        + (back.deleted() == 0
-                                ? ""
-                                : " " + back.deleted() + " were deleted here before they could go back.")
-                        + (own.isEmpty()
-                                ? ""
-                                : " Groups with members there keep their own positions: " + Wording.names(own)));
-                nextMs = clock.monotonicMs() + STATUS_MS;
+            boolean done = finish && records == 0 && back.missing() == 0 && isQuiet(back, verifier, begun);
+            if (!done && clock.monotonicMs() < nextStatusMs) {
+                continue;
             }
-            if (done) {
+            BackTopics.Found found = verifier.topics().find();
+            if (!found.shared().equals(begun.shared())) {
+                console.note("Topics or partitions have changed. Continuing with the current ones.");
+                return false;
+            }
+            List<Difference> unmoved =
+                    back.bringPositions(positions(verifier.topics().here()));
+            long lost = deleted + back.deleted();
+            console.note(
+                    Wording.count(written, "record") + " went back, " + back.missing() + " offsets are missing there."
+                            + (lost == 0 ? "" : " " + lost + " were deleted here before they could go back."));
+            if (!done) {
+                unmoved.forEach(difference -> console.note(difference.message()));
+            } else if (isVerified(
+                    back, verifier, found, skipped.contains(Check.OFFSETS) ? List.of() : unmoved, skipped)) {
                 console.note("Applications can go on at " + to + ".");
-                return;
+                return true;
             }
+            nextStatusMs = clock.monotonicMs() + STATUS_MS;
         }
+    }
+
+    private boolean isQuiet(WayBack back, BackVerifier verifier, BackTopics.Found found)
+            throws ExecutionException, InterruptedException {
+        Optional<String> pending =
+                verifier.pending(back, found.partitions(), clock.nowMs(), quietPeriod.map(Duration::toMillis));
+        pending.filter(reason -> !reason.equals(waitingFor)).ifPresent(console::note);
+        waitingFor = pending.orElse("");
+        return pending.isEmpty();
+    }
+
+    /** False if records arrived during the verification; a difference ends the command. */
+    private boolean isVerified(
+            WayBack back, BackVerifier verifier, BackTopics.Found found, List<Difference> unmoved, Set<Check> skipped)
+            throws ExecutionException, InterruptedException {
+        List<Difference> differences = new ArrayList<>(verifier.verify(back, found, skipped));
+        if (back.missing() > 0) {
+            return false;
+        }
+        differences.addAll(unmoved);
+        long lost = deleted + back.deleted();
+        if (lost > 0) {
+            differences.add(Difference.different(
+                    Check.RECORDS, lost + " offsets were deleted here before they could go back."));
+        }
+        new Verification(found.partitions().size(), differences, 0, skipped)
+                .require(
+                        console,
+                        "Check these differences before applications return to " + to
+                                + ". --skip-checks accepts all but those in records.");
+        return true;
     }
 
     private static Map<String, Map<TopicPartition, OffsetAndMetadata>> positions(Admin here)

@@ -25,9 +25,13 @@ public final class MirrorCommand implements Runnable {
                 .addSubcommand("create", new MirrorCreateCommand(console))
                 .addSubcommand("list", new MirrorListCommand(console))
                 .addSubcommand("describe", new MirrorDescribeCommand(console))
+                .addSubcommand("verify", new MirrorVerifyCommand(console, clock))
+                .addSubcommand("update", new MirrorUpdateCommand(console))
+                .addSubcommand("pause", new MirrorPauseCommand(console))
+                .addSubcommand("resume", new MirrorResumeCommand(console))
                 .addSubcommand("promote", new MirrorPromoteCommand(console, clock))
                 .addSubcommand("failover", new MirrorFailoverCommand(console))
-                .addSubcommand("reverse", new MirrorReverseCommand(console))
+                .addSubcommand("reverse", new MirrorReverseCommand(console, clock))
                 .addSubcommand("back", new MirrorBackCommand(console, clock))
                 .addSubcommand("delete", new MirrorDeleteCommand(console));
     }

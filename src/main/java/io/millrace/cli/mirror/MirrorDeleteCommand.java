@@ -7,6 +7,7 @@ import io.millrace.cli.terminal.ExitCode;
 import io.millrace.cli.terminal.Wording;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -42,11 +43,11 @@ final class MirrorDeleteCommand implements Callable<Integer> {
         Links links = new Links(options.node());
         JsonObject link = links.one(links.name(Optional.of(name)));
         if (link.getLong("following") == 0) { // Otherwise it is refused, and there is nothing to ask.
-            Confirmation.require(
-                    console,
-                    List.of("To be forgotten here: the address and the login of " + link.getString("source") + ". "
-                            + Wording.count(link.getLong("own"), "topic") + " that came from there stay as they are."),
-                    yes);
+            List<String> plan = new ArrayList<>(MirrorDescribeCommand.troubles(link, "left_behind"));
+            plan.add("To be forgotten here: the address and the login of " + link.getString("source") + ". "
+                    + Wording.count(link.getLong("own"), "topic") + " that came from there stay as they are.");
+            plan.add("The source is then no longer checked for records that were written after the cut-over.");
+            Confirmation.require(console, plan, yes);
         }
         links.delete(name);
         console.note("The link " + name + " is gone; topics that came by it stay.");

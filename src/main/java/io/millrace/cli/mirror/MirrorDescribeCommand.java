@@ -6,6 +6,7 @@ import io.millrace.cli.terminal.ExitCode;
 import io.millrace.cli.terminal.Table;
 import io.millrace.cli.terminal.Wording;
 import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -44,7 +45,7 @@ final class MirrorDescribeCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         Links links = new Links(options.node());
         JsonObject link = links.one(links.name(name));
-        console.say(link.getString("name") + " copies from " + link.getString("source") + ".");
+        settings(link).forEach(console::say);
         Table table = partitions
                 ? new Table("topic", "partition", "end here", "end there", "records behind", "time behind")
                 : new Table("topic", "state", "records behind", "time behind");
@@ -56,32 +57,95 @@ final class MirrorDescribeCommand implements Callable<Integer> {
                                 partition.getInteger("partition"),
                                 partition.getLong("end"),
                                 partition.getValue("source_end") == null ? "?" : partition.getLong("source_end"),
-                                partition.getLong("records_behind"),
+                                recordsBehind(partition),
                                 Spans.behind(partition.getLong("ms_behind"))));
             } else {
                 table.row(
                         topic.getString("topic"),
                         topic.getString("state").equals("follows") ? "copied" : "promoted",
-                        topic.getLong("records_behind"),
+                        recordsBehind(topic),
                         Spans.behind(topic.getLong("ms_behind")));
             }
         }
         table.print(console);
         troubles(link).forEach(console::say);
         if (link.getLong("following") > 0) {
-            console.say("A failover now would lose " + loss(link) + ".");
+            console.say("A failover now would lose " + loss(link)
+                    + (offsetsStalled(link)
+                            ? ". Groups whose committed offsets are not mirrored would lose their progress"
+                            : "")
+                    + ".");
         }
         return ExitCode.OK;
     }
 
-    /** In words what the other cluster has and this one has not. */
-    static String loss(JsonObject link) {
-        long records = link.getLong("records_behind");
-        long ms = link.getLong("ms_behind");
-        return records == 0 && ms < 1_000
-                ? "nothing"
-                : Wording.count(records, "record") + " that are known of, and what was written in the last "
-                        + Spans.behind(ms);
+    static List<String> settings(JsonObject link) {
+        List<String> lines = new ArrayList<>();
+        lines.add(link.getString("name") + " copies from " + link.getString("source") + ".");
+        for (String kind : List.of("topics", "groups")) {
+            List<String> wanted = patterns(link, kind + "_wanted");
+            List<String> unwanted = patterns(link, kind + "_unwanted");
+            if (!wanted.equals(List.of("*")) || !unwanted.isEmpty()) {
+                lines.add("It mirrors the " + kind + " " + String.join(", ", wanted)
+                        + (unwanted.isEmpty() ? "" : ", except " + String.join(", ", unwanted)) + ".");
+            }
+        }
+        if (link.getBoolean("rules", false)) {
+            lines.add("It mirrors ACLs.");
+        }
+        long throttle = link.getLong("max_bytes_per_second", 0L);
+        if (throttle > 0) {
+            lines.add("It is throttled to " + Wording.bytes((double) throttle) + "/s.");
+        }
+        if (link.getBoolean("paused", false)) {
+            lines.add("It is paused.");
+        }
+        return lines;
+    }
+
+    private static List<String> patterns(JsonObject link, String field) {
+        return link.getJsonArray(field).stream().map(String::valueOf).toList();
+    }
+
+    /** Of a link, a topic or a partition. */
+    static String recordsBehind(JsonObject status) {
+        long records = status.getLong("records_behind");
+        if (status.getBoolean("lag_known", true)) {
+            return Long.toString(records);
+        }
+        return records == 0 ? "unknown" : "at least " + records;
+    }
+
+    static boolean offsetsStalled(JsonObject link) {
+        return !troubles(link, "offsets").isEmpty();
+    }
+
+    /** The errors of one kind. */
+    static List<String> troubles(JsonObject link, String kind) {
+        return Links.objects(link.getJsonArray("troubles")).stream()
+                .filter(trouble -> kind.equals(trouble.getString("kind")))
+                .map(trouble -> trouble.getString("trouble"))
+                .distinct()
+                .toList();
+    }
+
+    /** In words what the other cluster has and this one has not, for a link or a topic. */
+    static String loss(JsonObject status) {
+        long records = status.getLong("records_behind");
+        long ms = status.getLong("ms_behind");
+        if (!status.getBoolean("lag_known", true)) {
+            return "an unknown number of records" + (records == 0 ? "" : ", at least " + records);
+        }
+        if (records > 0 || ms >= 1_000) {
+            return Wording.count(records, "record") + " that are known of, and what was written in the last "
+                    + Spans.behind(ms);
+        }
+        boolean troubled =
+                status.containsKey("troubles") && !troubles(status, "sync").isEmpty();
+        if (troubled) {
+            return "what the errors above keep from being mirrored";
+        }
+        return status.containsKey("troubles") && offsetsStalled(status) ? "no records" : "nothing";
     }
 
     /**

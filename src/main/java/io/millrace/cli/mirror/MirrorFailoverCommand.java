@@ -6,6 +6,7 @@ import io.millrace.cli.terminal.Confirmation;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.cli.terminal.Wording;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -46,10 +47,17 @@ final class MirrorFailoverCommand implements Callable<Integer> {
         Links links = new Links(options.node());
         String link = links.name(copies.link());
         Confirmation.require(console, plan(links.one(link), topics), yes);
-        List<String> promoted = links.expect(links.promote(link, topics, true)).getJsonArray("promoted").stream()
+        List<String> promoted = links
+                .expect(links.promote(
+                        link,
+                        new JsonObject().put("topics", new JsonArray(topics)).put("now", true)))
+                .getJsonArray("promoted")
+                .stream()
                 .map(String::valueOf)
                 .toList();
         console.note("Writable here now: " + Wording.names(promoted) + ".");
+        console.note("A failover is not verified. Once the source is back, 'millrace mirror verify " + link
+                + "' shows the records that only it has.");
         return ExitCode.OK;
     }
 
@@ -69,6 +77,11 @@ final class MirrorFailoverCommand implements Callable<Integer> {
                 0,
                 "To become writable here, without what is still at " + link.getString("source") + " alone, "
                         + Wording.count(plan.size(), "topic") + ":");
+        plan.addAll(MirrorDescribeCommand.troubles(link, "offsets"));
+        plan.addAll(MirrorDescribeCommand.troubles(link, "sync"));
+        if (link.getBoolean("paused", false)) {
+            plan.add("The link is paused: committed offsets are as old as the pause.");
+        }
         plan.add(
                 "Groups go on where they were up to five seconds before the end, and get the records since then again."
                         + " Applications of Kafka Streams would count those twice: begin them anew ('millrace group reset-offsets').");

@@ -25,16 +25,18 @@ final class MirrorListCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        Table table = new Table("link", "source", "copied", "promoted", "records behind", "time behind", "troubles");
+        Table table =
+                new Table("link", "source", "copied", "promoted", "records behind", "time behind", "troubles", "state");
         for (JsonObject link : new Links(options.node()).all()) {
             table.row(
                     link.getString("name"),
                     link.getString("source"),
                     link.getLong("following"),
                     link.getLong("own"),
-                    link.getLong("records_behind"),
+                    MirrorDescribeCommand.recordsBehind(link),
                     Spans.behind(link.getLong("ms_behind")),
-                    link.getJsonArray("troubles").size());
+                    link.getJsonArray("troubles").size(),
+                    link.getBoolean("paused", false) ? "paused" : "running");
         }
         table.print(console);
         return ExitCode.OK;

@@ -6,19 +6,17 @@ import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.cli.terminal.Wording;
 import io.millrace.common.Clock;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
 /** Makes copies this cluster's own when nothing is missing. */
 @Command(
         name = "promote",
         description = {
             "Make copies of topics writable here, once they have everything: nothing is lost.",
-            "Stop the producers of the other cluster first. Nothing comes from there any more afterwards."
+            "Stop the producers and consumers of the other cluster first. Nothing comes from there any more afterwards."
         })
 final class MirrorPromoteCommand implements Callable<Integer> {
     private final Console console;
@@ -27,12 +25,11 @@ final class MirrorPromoteCommand implements Callable<Integer> {
     @Mixin
     private CopiesOptions copies = new CopiesOptions();
 
-    @Option(
-            names = "--wait",
-            paramLabel = "duration",
-            defaultValue = "60s",
-            description = "How long to wait until nothing is missing, such as 30s or 10m. Default: ${DEFAULT-VALUE}.")
-    private Duration patience = Duration.ofMinutes(1);
+    @Mixin
+    private CutOverOptions cutOver = new CutOverOptions();
+
+    @Mixin
+    private CheckOptions checks = new CheckOptions();
 
     @Mixin
     private NodeOptions options = new NodeOptions();
@@ -46,7 +43,8 @@ final class MirrorPromoteCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         List<String> topics = copies.topics();
         Links links = new Links(options.node());
-        List<String> promoted = new TakeOver(console, clock, links).finish(links.name(copies.link()), topics, patience);
+        List<String> promoted = new TakeOver(console, clock, links)
+                .finish(links.name(copies.link()), topics, cutOver, checks.skipped());
         if (promoted.isEmpty()) {
             throw CommandFailure.failed(
                     "None of these topics is copied from elsewhere. 'millrace mirror describe' shows all.");

@@ -5,10 +5,13 @@ import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Confirmation;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
+import io.millrace.common.Clock;
+import io.millrace.mirror.compare.Difference.Check;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -26,6 +29,7 @@ import picocli.CommandLine.Parameters;
         })
 final class MirrorReverseCommand implements Callable<Integer> {
     private final Console console;
+    private final Clock clock;
 
     @Parameters(paramLabel = "link", description = "A name for the way to the other cluster.")
     private String name = "";
@@ -41,8 +45,12 @@ final class MirrorReverseCommand implements Callable<Integer> {
     @Mixin
     private NodeOptions options = new NodeOptions();
 
-    MirrorReverseCommand(Console console) {
+    @Mixin
+    private CheckOptions checks = new CheckOptions();
+
+    MirrorReverseCommand(Console console, Clock clock) {
         this.console = console;
+        this.clock = clock;
     }
 
     @Override
@@ -58,8 +66,11 @@ final class MirrorReverseCommand implements Callable<Integer> {
             throw CommandFailure.failed("Nothing was changed: no topic can follow the other side.");
         }
         plan.add(found.cut());
+        plan.add("Topic configs, group configs and committed offsets are replaced with those of the other side.");
+        Set<Check> skipped = checks.skipped();
         Confirmation.require(console, plan, yes);
         links.create(link);
+        new MigrationTable(console, clock, links, name).awaitVerified(skipped);
         console.note("They follow the other side now; 'millrace mirror describe " + name + "' shows how far they are.");
         return ExitCode.OK;
     }

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
@@ -39,8 +40,11 @@ record Parting(
     /**
      * Puts the consumer where records have to go back from on, and tells the offsets of that in both clusters. What an earlier way back noted
      * counts only if it began where the logs part now: since another one, the topic may have come from there again.
+     *
+     * @return the end offsets at the other cluster
      */
-    void seek(Set<TopicPartition> partitions, OffsetsThere offsets) throws ExecutionException, InterruptedException {
+    Map<TopicPartition, Long> seek(Set<TopicPartition> partitions, OffsetsThere offsets)
+            throws ExecutionException, InterruptedException {
         Map<TopicPartition, ListOffsetsResultInfo> ends = ends(partitions, IsolationLevel.READ_UNCOMMITTED);
         Map<TopicPartition, OffsetAndMetadata> before = there.listConsumerGroupOffsets(WayBack.GROUP)
                 .partitionsToOffsetAndMetadata()
@@ -67,6 +71,9 @@ record Parting(
             here.seek(partition, new OffsetAndMetadata(next.offset()));
             offsets.begin(partition, next.metadata(), next.offset(), end);
         }
+        return ends.entrySet().stream()
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey, end -> end.getValue().offset()));
     }
 
     private Map<TopicPartition, ListOffsetsResultInfo> ends(Set<TopicPartition> partitions, IsolationLevel isolation)

@@ -1,14 +1,19 @@
 package io.millrace.cli.mirror;
 
+import io.millrace.common.Quoted;
+import io.millrace.mirror.compare.Difference;
+import io.millrace.mirror.compare.Difference.Check;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.UnknownMemberIdException;
 
 /** Has groups stand in another cluster where they stand here, for the day on which their applications return to it. */
 record PositionsThere(Admin there, OffsetsThere offsets) {
@@ -18,11 +23,11 @@ record PositionsThere(Admin there, OffsetsThere offsets) {
      *
      * @param groups positions here
      * @param partitions whose records go back
-     * @return names of groups that have members there, and so positions of their own
+     * @return a difference for each group that could not be moved
      */
-    List<String> bring(Map<String, Map<TopicPartition, OffsetAndMetadata>> groups, Set<TopicPartition> partitions)
+    List<Difference> bring(Map<String, Map<TopicPartition, OffsetAndMetadata>> groups, Set<TopicPartition> partitions)
             throws ExecutionException, InterruptedException {
-        List<String> own = new ArrayList<>();
+        List<Difference> own = new ArrayList<>();
         for (Map.Entry<String, Map<TopicPartition, OffsetAndMetadata>> group : groups.entrySet()) {
             Map<TopicPartition, OffsetAndMetadata> positions = new HashMap<>();
             group.getValue().forEach((partition, position) -> {
@@ -42,7 +47,13 @@ record PositionsThere(Admin there, OffsetsThere offsets) {
                 if (PassingTrouble.of(refused).isPresent()) {
                     throw refused;
                 }
-                own.add(group.getKey());
+                Throwable cause = Objects.requireNonNullElse(refused.getCause(), refused);
+                own.add(Difference.different(
+                        Check.OFFSETS,
+                        "The committed offsets of group " + group.getKey() + " were not written back: "
+                                + (cause instanceof UnknownMemberIdException
+                                        ? "it has members at the other cluster."
+                                        : Quoted.ended(cause.getMessage()))));
             }
         }
         return own;

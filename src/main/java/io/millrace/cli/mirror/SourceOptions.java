@@ -1,5 +1,6 @@
 package io.millrace.cli.mirror;
 
+import io.millrace.cli.client.ByteCount;
 import io.millrace.cli.client.ClientOptions;
 import io.millrace.cli.terminal.CommandFailure;
 import io.vertx.core.json.JsonArray;
@@ -50,11 +51,21 @@ final class SourceOptions {
     @Option(names = "--without-groups", paramLabel = "name", split = ",", description = "Groups to leave out.")
     private List<String> withoutGroups = new ArrayList<>();
 
-    @Option(names = "--with-rules", description = "Take over the access rules once, beside those that are here.")
+    @Option(
+            names = "--with-rules",
+            description =
+                    "Mirror ACLs until the cut-over: create those of the source, and delete those that are revoked there.")
     private boolean rules;
 
     @Option(names = "--with-quotas", description = "Take over the quotas of clients once.")
     private boolean quotas;
+
+    @Option(
+            names = "--throttle",
+            paramLabel = "rate",
+            converter = ByteCount.class,
+            description = "Bytes per second for the whole link, such as 20MB. Default: no limit.")
+    private Optional<Long> throttle = Optional.empty();
 
     boolean isGiven() {
         return from.isPresent() || config.isPresent();
@@ -68,7 +79,7 @@ final class SourceOptions {
         if (!source.containsKey(SERVERS)) {
             throw CommandFailure.usage("Say where the other cluster is: --from host:port.");
         }
-        return new JsonObject()
+        JsonObject link = new JsonObject()
                 .put("name", name)
                 .put("source", new JsonObject(Map.copyOf(source)))
                 .put("topics", new JsonArray(topics))
@@ -77,5 +88,7 @@ final class SourceOptions {
                 .put("without_groups", new JsonArray(withoutGroups))
                 .put("rules", rules)
                 .put("quotas", quotas);
+        throttle.ifPresent(rate -> link.put("max_bytes_per_second", rate));
+        return link;
     }
 }

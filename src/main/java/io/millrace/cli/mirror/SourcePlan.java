@@ -19,6 +19,8 @@ final class SourcePlan {
     static final String UNSEEN_GROUPS =
             "If the other cluster has groups, the user for it lacks the right to see them: DESCRIBE and READ on groups.";
 
+    private static final int MAX_DROPPED_CONFIGS = 50;
+
     private final List<JsonObject> coming;
     private final List<JsonObject> staying;
     private final List<JsonObject> groups;
@@ -85,7 +87,8 @@ final class SourcePlan {
         long partitions =
                 coming.stream().mapToLong(topic -> topic.getLong("partitions")).sum();
         lines.add("From " + source.getString("bootstrap.servers") + " come " + Wording.count(coming.size(), "topic")
-                + " with " + Wording.count(partitions, "partition") + size() + ":");
+                + " with " + Wording.count(partitions, "partition") + size(link.getLong("max_bytes_per_second", 0L))
+                + ":");
         coming.stream()
                 .sorted(Comparator.comparingLong((JsonObject topic) -> bytes(topic))
                         .reversed())
@@ -114,9 +117,16 @@ final class SourcePlan {
         if (link.getBoolean("quotas", false)) {
             lines.add("Quotas come along of " + Wording.count(answer.getLong("quotas"), "client") + ".");
         }
-        List<String> users = answer.getJsonArray("users", new JsonArray()).stream()
-                .map(String::valueOf)
-                .toList();
+        if (!texts("configured_groups").isEmpty()) {
+            lines.add("Group configs are mirrored for: " + Wording.names(texts("configured_groups")));
+        }
+        List<String> dropped = texts("dropped_configs");
+        dropped.stream().limit(MAX_DROPPED_CONFIGS).forEach(lines::add);
+        if (dropped.size() > MAX_DROPPED_CONFIGS) {
+            lines.add((dropped.size() - MAX_DROPPED_CONFIGS)
+                    + " more configs are not mirrored. POST /admin/mirrors?dry_run lists them all.");
+        }
+        List<String> users = texts("users");
         if (!users.isEmpty() || source.getString("security.protocol", "").startsWith("SASL")) {
             lines.add(
                     "Users do not come along: no Kafka gives away what it knows of their passwords. Make them here before they log in"
@@ -148,11 +158,19 @@ final class SourcePlan {
                 .toList();
     }
 
-    private String size() {
+    private String size(long throttle) {
         if (coming.stream().allMatch(topic -> topic.getLong("bytes") == null)) {
             return "";
         }
-        long seconds = Math.max(1, Math.round(bytes() / BYTES_PER_SECOND));
-        return " and " + Wording.bytes((double) bytes()) + ", which takes " + Spans.of(seconds) + " at 50 MB/s";
+        boolean throttled = throttle > 0 && throttle < BYTES_PER_SECOND;
+        long seconds = Math.max(1, Math.round(bytes() / (throttled ? (double) throttle : BYTES_PER_SECOND)));
+        return " and " + Wording.bytes((double) bytes()) + ", which takes " + Spans.of(seconds) + " at "
+                + (throttled ? Wording.bytes((double) throttle) : "50 MB") + "/s";
+    }
+
+    private List<String> texts(String field) {
+        return answer.getJsonArray(field, new JsonArray()).stream()
+                .map(String::valueOf)
+                .toList();
     }
 }

@@ -5,9 +5,11 @@ import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.Wording;
 import io.millrace.common.Clock;
+import io.millrace.mirror.compare.Difference.Check;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Waits until copies have everything, and makes them this cluster's own. Confined to its command. */
@@ -25,14 +27,6 @@ final class TakeOver {
         this.links = links;
     }
 
-    /** A producer that was not stopped has written past the end. */
-    private void warnOf(JsonObject late) {
-        late.forEach(
-                topic -> console.note(
-                        "Warning: " + topic.getKey() + " got " + topic.getValue()
-                                + " more records at the other cluster in this moment, which are there alone: a producer still writes to it."));
-    }
-
     /** @param groups null where the other cluster does not answer any more */
     private void tellOf(@Nullable Integer groups) {
         if (groups != null) {
@@ -44,34 +38,49 @@ final class TakeOver {
         }
     }
 
-    /**
-     * Returns the topics that can be written here now.
-     *
-     * @param patience for how long to wait
-     */
-    List<String> finish(String link, List<String> topics, Duration patience) throws InterruptedException {
-        long giveUpMs = clock.monotonicMs() + patience.toMillis();
+    /** Returns the topics that can be written here now. It verifies before the promotion, and checks the source again after it. */
+    List<String> finish(String link, List<String> topics, CutOverOptions options, Set<Check> skipped)
+            throws InterruptedException {
+        JsonObject request = Verification.scope(topics, skipped);
+        options.quietPeriod().ifPresent(period -> request.put("quiet_ms", period.toMillis()));
+        JsonObject done = promote(link, request, options.timeout());
+        List<String> promoted =
+                done.getJsonArray("promoted").stream().map(String::valueOf).toList();
+        if (!promoted.isEmpty()) {
+            Verification before = Verification.parse(done.getJsonObject("verification"), skipped);
+            before.require(console, "");
+            if (!skipped.contains(Check.OFFSETS)) {
+                tellOf(done.getInteger("groups"));
+            }
+        }
+        Verification after =
+                Verification.run(links, clock, link, topics, Set.copyOf(Check.skippable()), Verification.SETTLE);
+        if (after.blocks()) {
+            after.require(
+                    console,
+                    "The topics are writable here, but the source may have records that they lack."
+                            + " 'millrace mirror verify " + link + "' checks again.");
+        }
+        return promoted;
+    }
+
+    private JsonObject promote(String link, JsonObject request, Duration timeout) throws InterruptedException {
+        long giveUpMs = clock.monotonicMs() + timeout.toMillis();
         String said = "";
         while (true) {
-            NodeHttp.Answer answer = links.promote(link, topics, false);
+            NodeHttp.Answer answer = links.promote(link, request);
             if (answer.status() != NOT_NOW) {
-                JsonObject done = links.expect(answer);
-                warnOf(done.getJsonObject("late"));
-                tellOf(done.getInteger("groups"));
-                return done.getJsonArray("promoted").stream()
-                        .map(String::valueOf)
-                        .toList();
+                return links.expect(answer);
             }
             String why = ((JsonObject) answer.json()).getString("detail");
             if (!why.equals(said)) {
-                console.note(why);
+                why.lines().forEach(console::note);
                 said = why;
             }
             if (clock.monotonicMs() > giveUpMs) {
-                throw CommandFailure.failed(
-                        "Nothing was changed: after " + Spans.of(patience.toSeconds())
-                                + " that was still so. 'millrace mirror describe " + link
-                                + "' says what keeps the records away; 'millrace mirror failover' would take over without them.");
+                throw CommandFailure.failed("Nothing was changed: after " + Spans.of(timeout.toSeconds())
+                        + " that was still so. Remove the cause and try again, or accept a difference with --skip-checks."
+                        + " 'millrace mirror failover' would take over without the missing records.");
             }
             Thread.sleep(LOOK_MS);
         }

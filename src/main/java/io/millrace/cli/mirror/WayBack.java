@@ -1,11 +1,15 @@
 package io.millrace.cli.mirror;
 
+import io.millrace.cli.mirror.Intruders.Range;
+import io.millrace.mirror.compare.Difference;
+import io.millrace.mirror.compare.WayBackGroup;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -28,7 +32,7 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
  */
 final class WayBack implements AutoCloseable {
     /** Under this name the other cluster keeps how far it is: offsets of this one, with a few pairs of offsets there and here. */
-    static final String GROUP = "millrace-way-back";
+    static final String GROUP = WayBackGroup.ID;
 
     private static final Duration POLL = Duration.ofMillis(500);
     /** Each transaction takes the brokers a while, whatever its size. */
@@ -36,6 +40,10 @@ final class WayBack implements AutoCloseable {
 
     private static final int BYTES_AT_ONCE = 16 << 20;
     private static final int BATCH_BYTES = 128 << 10;
+
+    /** Just below the largest request that a broker accepts by default, so that only the limit of the topic applies to a record. */
+    private static final int MAX_REQUEST_BYTES = 96 << 20;
+
     /** After so many records it is noted where they are there: a group that goes on there gets no more than these again. */
     private static final int NOTED = 500;
 
@@ -48,6 +56,17 @@ final class WayBack implements AutoCloseable {
     private final KafkaProducer<byte[], byte[]> writer;
     private final OffsetsThere offsets = new OffsetsThere();
     private long deleted;
+
+    /** By partition, from where it began in this run. */
+    private final Map<TopicPartition, Progress> progress = new HashMap<>();
+
+    /**
+     * What one run has written of a partition.
+     *
+     * @param here the offsets that were read
+     * @param there the offsets that these records and their transaction markers take if no other producer writes
+     */
+    private record Progress(Range here, Range there) {}
 
     /** A record that was sent, with the offset behind it here. */
     private record Sent(TopicPartition partition, long next, Future<RecordMetadata> there) {}
@@ -65,12 +84,14 @@ final class WayBack implements AutoCloseable {
         this.reader = reader(here);
         Map<String, Object> settings = new HashMap<>(there);
         settings.put("transactional.id", GROUP);
-        settings.put("compression.type", "lz4");
-        settings.put("batch.size", BATCH_BYTES);
+        settings.putIfAbsent("compression.type", "lz4");
+        settings.putIfAbsent("batch.size", BATCH_BYTES);
+        settings.putIfAbsent("max.request.size", MAX_REQUEST_BYTES);
+        settings.putIfAbsent("buffer.memory", MAX_REQUEST_BYTES);
         this.writer = new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer());
     }
 
-    private static KafkaConsumer<byte[], byte[]> reader(Map<String, Object> cluster) {
+    static KafkaConsumer<byte[], byte[]> reader(Map<String, Object> cluster) {
         Map<String, Object> settings = new HashMap<>(cluster);
         settings.put("group.id", GROUP); // Of which it is no member.
         settings.put("isolation.level", "read_committed");
@@ -85,7 +106,12 @@ final class WayBack implements AutoCloseable {
     void begin(Set<TopicPartition> partitions) throws ExecutionException, InterruptedException {
         writer.initTransactions(); // Another one of these ends with it, and what it had open is aborted.
         reader.assign(partitions);
-        new Parting(reader, adminThere, () -> reader(here), () -> reader(there)).seek(partitions, offsets);
+        new Parting(reader, adminThere, () -> reader(here), () -> reader(there))
+                .seek(partitions, offsets)
+                .forEach((partition, end) -> {
+                    long next = reader.position(partition, PATIENCE);
+                    progress.put(partition, new Progress(new Range(next, next), new Range(end, end)));
+                });
     }
 
     /** Writes back what comes next, and says how many records that were; waits for some for a moment. */
@@ -125,6 +151,12 @@ final class WayBack implements AutoCloseable {
             offsets.add(sent.partition(), sent.next(), sent.there().get().offset() + 1);
         }
         for (Sent sent : last.values()) {
+            int written = records.records(sent.partition()).size() + 1; // With the commit marker.
+            progress.computeIfPresent(
+                    sent.partition(),
+                    (partition, before) -> new Progress(
+                            new Range(before.here().from(), reader.position(partition)),
+                            new Range(before.there().from(), before.there().to() + written)));
             offsets.add(
                     sent.partition(),
                     reader.position(sent.partition()),
@@ -165,8 +197,44 @@ final class WayBack implements AutoCloseable {
                 .sum();
     }
 
-    /** Has groups of this cluster stand at their next record there; the names of those that have members there, and so positions of their own. */
-    List<String> bringPositions(Map<String, Map<TopicPartition, OffsetAndMetadata>> groups)
+    /** The partitions to which another producer has written at the other cluster during this run. */
+    List<TopicPartition> writtenByOthers(Map<TopicPartition, Long> endsThere) {
+        List<TopicPartition> suspects = progress.entrySet().stream()
+                .filter(entry -> endsThere.getOrDefault(entry.getKey(), 0L)
+                        > entry.getValue().there().to())
+                .map(Map.Entry::getKey)
+                .toList();
+        if (suspects.isEmpty()) {
+            return suspects;
+        }
+        // The extra offsets may also be markers that a coordinator wrote twice.
+        try (KafkaConsumer<byte[], byte[]> ours = reader(here);
+                KafkaConsumer<byte[], byte[]> theirs = reader(there)) {
+            return suspects.stream()
+                    .filter(partition -> {
+                        Progress run = Objects.requireNonNull(progress.get(partition));
+                        return new Intruders(ours, theirs)
+                                .among(
+                                        partition,
+                                        run.here(),
+                                        new Range(run.there().from(), endsThere.getOrDefault(partition, 0L)));
+                    })
+                    .toList();
+        }
+    }
+
+    /** The first offset that the two clusters do not have in common. */
+    long cutOver(TopicPartition partition) {
+        return OffsetsThere.sharedEnd(offsets.marks(partition));
+    }
+
+    /** The next offset to write back. */
+    long position(TopicPartition partition) {
+        return reader.position(partition, PATIENCE);
+    }
+
+    /** Has groups of this cluster stand at their next record there; returns a difference for each group that could not be moved. */
+    List<Difference> bringPositions(Map<String, Map<TopicPartition, OffsetAndMetadata>> groups)
             throws ExecutionException, InterruptedException {
         return new PositionsThere(adminThere, offsets).bring(groups, reader.assignment());
     }

@@ -12,7 +12,6 @@ import io.millrace.cluster.MetadataChange.TopicConfigChanged;
 import io.millrace.cluster.MetadataChange.TopicCreated;
 import io.millrace.cluster.MirrorLink;
 import io.millrace.cluster.MirrorTopic;
-import io.millrace.cluster.NameFilter;
 import io.millrace.cluster.TopicNames;
 import io.millrace.cluster.TopicRegistration;
 import io.millrace.cluster.controller.placement.PartitionAdmission;
@@ -23,12 +22,16 @@ import io.millrace.common.memory.HeapAccount;
 import io.millrace.common.memory.HeapBudget;
 import io.millrace.common.memory.HeapUse;
 import io.millrace.config.BrokerConfig;
+import io.millrace.security.access.AccessRule;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
 
@@ -38,7 +41,7 @@ public final class MirrorDecisions {
      * By so much the term goes up when a mirror becomes this cluster's own: should the source live on, its next terms stay below, and
      * nobody takes records of the one side for those of the other.
      */
-    public static final int TERMS_APART = 10_000;
+    public static final int TERMS_APART = MirrorTopic.EPOCH_GAP;
 
     /** Longer names would not fit into what is said about them. */
     private static final Pattern LINK_NAME = Pattern.compile("[a-zA-Z0-9._-]{1,100}");
@@ -60,8 +63,45 @@ public final class MirrorDecisions {
         this.settings = new MirrorSettings(startup);
     }
 
+    public MirrorSettings settings() {
+        return settings;
+    }
+
     /** Makes a link, or changes where it leads and what it brings. */
     public Decision<Outcome<MirrorLink>> link(ClusterState state, MirrorLink wanted, RandomGenerator random) {
+        MirrorLink before = state.image().mirrors().links().get(wanted.name());
+        return store(
+                state,
+                new MirrorLink(
+                        wanted.name(),
+                        wanted.source(),
+                        wanted.topics(),
+                        wanted.groups(),
+                        before == null ? producerIds(state, random) : before.firstProducerId(),
+                        before == null ? wanted.options() : before.options().mergedWith(wanted.options())));
+    }
+
+    /** Changes an existing link. Its topic filter cannot drop a topic that is being mirrored. */
+    public static Decision<Outcome<MirrorLink>> update(
+            ClusterState state, String name, UnaryOperator<MirrorLink> change) {
+        MirrorLink before = state.image().mirrors().links().get(name);
+        if (before == null) {
+            return refuse(Reason.INVALID_REQUEST, "There is no link '" + name + "'.");
+        }
+        MirrorLink after = change.apply(before);
+        Optional<String> dropped = following(state.image(), name).stream()
+                .map(TopicRegistration::name)
+                .filter(topic -> before.topics().takes(topic) && !after.topics().takes(topic))
+                .findFirst();
+        return dropped.isPresent()
+                ? refuse(
+                        Reason.POLICY_VIOLATION,
+                        "The new topic filter excludes %s, which the link '%s' is mirroring. Promote or delete that topic first."
+                                .formatted(dropped.get(), name))
+                : store(state, after);
+    }
+
+    private static Decision<Outcome<MirrorLink>> store(ClusterState state, MirrorLink wanted) {
         if (!LINK_NAME.matcher(wanted.name()).matches()) {
             return refuse(
                     Reason.INVALID_REQUEST,
@@ -76,13 +116,27 @@ public final class MirrorDecisions {
             return refuse(Reason.INVALID_REQUEST, complaint.get());
         }
         MirrorLink before = state.image().mirrors().links().get(wanted.name());
-        MirrorLink link = new MirrorLink(
-                wanted.name(),
-                wanted.source(),
-                wanted.topics(),
-                wanted.groups(),
-                before == null ? producerIds(state, random) : before.firstProducerId());
-        return new Decision<>(link.equals(before) ? List.of() : List.of(new MirrorLinked(link)), Outcome.done(link));
+        return new Decision<>(
+                wanted.equals(before) ? List.of() : List.of(new MirrorLinked(wanted)), Outcome.done(wanted));
+    }
+
+    /** Creates the ACLs that are new at the source since the last sync, and deletes the ones that were revoked there. */
+    public static Decision<Boolean> syncAcls(ClusterState state, String name, Set<AccessRule> sourceAcls) {
+        MirrorLink link = state.image().mirrors().links().get(name);
+        if (link == null
+                || !link.options().syncsAcls()
+                || link.options().sourceAcls().equals(sourceAcls)) {
+            return new Decision<>(List.of(), false);
+        }
+        Set<AccessRule> before = link.options().sourceAcls();
+        List<MetadataChange> changes = new ArrayList<>(
+                AccessDecisions.remove(state, List.of(acl -> before.contains(acl) && !sourceAcls.contains(acl)))
+                        .changes());
+        List<AccessRule> created =
+                sourceAcls.stream().filter(acl -> !before.contains(acl)).toList();
+        changes.addAll(AccessDecisions.add(state.apply(changes), created).changes());
+        changes.add(new MirrorLinked(link.with(link.options().withAcls(sourceAcls))));
+        return new Decision<>(changes, true);
     }
 
     /** Topics that follow themselves could not be written by anybody. */
@@ -227,7 +281,7 @@ public final class MirrorDecisions {
     }
 
     /** A topic that was this cluster's own follows the other one from its next term on. */
-    private static Outcome<List<MetadataChange>> turn(
+    private Outcome<List<MetadataChange>> turn(
             ClusterImage image, String link, TopicRegistration here, SourceTopic topic) {
         if (topic.settings().containsKey(MirrorLink.SETTING)) {
             return Outcome.refused(
@@ -255,6 +309,9 @@ public final class MirrorDecisions {
         here.partitions()
                 .forEach(partition ->
                         changes.add(new PartitionChanged(here.id(), partition.behindEpoch(partition.leaderEpoch()))));
+        if (!topic.settings().isEmpty()) {
+            changes.add(new TopicConfigChanged(here.id(), settings.atFirst(image, topic)));
+        }
         Outcome<List<MetadataChange>> more = morePartitions(image, here, topic.partitions());
         return more.map(added -> {
             changes.addAll(added);
@@ -311,17 +368,26 @@ public final class MirrorDecisions {
      *
      * @param topics which of those that came by the link
      */
-    public static Decision<List<String>> promote(ClusterState state, String link, NameFilter topics) {
+    public static Decision<List<String>> promote(ClusterState state, String link, Predicate<String> topics) {
         List<MetadataChange> changes = new ArrayList<>();
         List<String> promoted = new ArrayList<>();
-        for (TopicRegistration topic : following(state.image(), link)) {
-            if (topics.takes(topic.name())) {
+        List<TopicRegistration> following = following(state.image(), link);
+        for (TopicRegistration topic : following) {
+            if (topics.test(topic.name())) {
                 promoted.add(topic.name());
                 changes.add(new MirrorTopicChanged(topic.id(), new MirrorTopic(link, false)));
                 topic.partitions()
                         .forEach(partition -> changes.add(new PartitionChanged(
                                 topic.id(), partition.behindEpoch(partition.leaderEpoch() + TERMS_APART - 1))));
             }
+        }
+        MirrorLink known = state.image().mirrors().links().get(link);
+        if (known != null
+                && known.options().syncsAcls()
+                && !promoted.isEmpty()
+                && promoted.size() == following.size()) {
+            // Decommissioning the source must not revoke ACLs here.
+            changes.add(new MirrorLinked(known.with(known.options().withoutAcls())));
         }
         promoted.sort(Comparator.naturalOrder());
         return new Decision<>(changes, promoted);

@@ -87,6 +87,8 @@ final class LaterChangeCodec {
             case LEVEL -> level(in.readInt());
             case JOURNALS_ELECT -> new JournalsElect();
             case MIRROR_LINK -> new MirrorLinked(MirrorFields.readLink(in));
+            case MIRROR_LINK_OPTIONS ->
+                new MirrorLinked(MirrorFields.readLink(in).with(MirrorFields.readOptions(in)));
             case MIRROR_LINK_END -> new MirrorUnlinked(in.readUTF());
             case TIER -> TierFields.read(in);
             case SHELVED_TOPIC -> TierFields.readShelved(in);

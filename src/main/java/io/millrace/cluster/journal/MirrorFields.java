@@ -1,11 +1,17 @@
 package io.millrace.cluster.journal;
 
+import io.millrace.cluster.MetadataChange.AccessRuled;
 import io.millrace.cluster.MirrorLink;
+import io.millrace.cluster.MirrorOptions;
 import io.millrace.cluster.MirrorTopic;
 import io.millrace.cluster.NameFilter;
+import io.millrace.security.access.AccessRule;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Collectors;
 
 /** Bytes of links to other clusters and of what came by them. Stateless. */
 final class MirrorFields {
@@ -20,6 +26,30 @@ final class MirrorFields {
         write(out, link.topics());
         write(out, link.groups());
         out.writeLong(link.firstProducerId());
+        if (!link.options().equals(MirrorOptions.DEFAULT)) { // The kind of the change shows whether options follow.
+            write(out, link.options());
+        }
+    }
+
+    private static void write(DataOutput out, MirrorOptions options) throws IOException {
+        out.writeBoolean(options.paused());
+        out.writeLong(options.maxBytesPerSecond());
+        out.writeBoolean(options.syncsAcls());
+        List<AccessRuled> acls = options.sourceAcls().stream()
+                .sorted(Comparator.comparing(AccessRule::toString))
+                .map(acl -> new AccessRuled(acl.pattern(), List.of(acl)))
+                .toList();
+        Fields.writeList(out, acls, RuleFields::write);
+    }
+
+    static MirrorOptions readOptions(DataInput in) throws IOException {
+        return new MirrorOptions(
+                in.readBoolean(),
+                in.readLong(),
+                in.readBoolean(),
+                Fields.readList(in, RuleFields::read).stream()
+                        .flatMap(acls -> acls.rules().stream())
+                        .collect(Collectors.toSet()));
     }
 
     static MirrorLink readLink(DataInput in) throws IOException {

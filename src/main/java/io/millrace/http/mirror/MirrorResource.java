@@ -2,6 +2,7 @@ package io.millrace.http.mirror;
 
 import static io.millrace.http.BodySchema.flag;
 import static io.millrace.http.BodySchema.listOf;
+import static io.millrace.http.BodySchema.number;
 import static io.millrace.http.BodySchema.object;
 import static io.millrace.http.BodySchema.settings;
 import static io.millrace.http.BodySchema.text;
@@ -11,9 +12,9 @@ import static io.millrace.security.access.Operation.DESCRIBE;
 
 import io.millrace.cluster.ClusterView;
 import io.millrace.cluster.MirrorLink;
+import io.millrace.cluster.MirrorOptions;
 import io.millrace.cluster.NameFilter;
 import io.millrace.common.Outcome;
-import io.millrace.common.TopicPartition;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.JsonFields;
@@ -25,7 +26,6 @@ import io.millrace.http.cluster.EveryNode;
 import io.millrace.mirror.LinkPlans;
 import io.millrace.mirror.MirrorService;
 import io.millrace.mirror.MirrorSource;
-import io.millrace.mirror.SourceComparisons;
 import io.millrace.mirror.SourceTrouble;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
@@ -36,19 +36,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /** Links to other clusters and the topics that come by them. Thread-safe because its parts are. */
 public final class MirrorResource {
     private static final String POSITIONS = "mirror-positions";
-    /** So many topics are named in a sentence. */
-    private static final int MAX_NAMED = 5;
+    private static final String VERIFY_SHARED = "mirror-verify-shared-records";
+    private static final String REWIND_GROUPS = "mirror-rewind-groups";
 
     private final MirrorService mirrors;
     private final ClusterView cluster;
-    private final EveryNode patient;
+    private final NodeReports reports;
+    private final Promotion promotion;
     private final MirrorStatus status;
     private final Optional<String> readOnly;
 
@@ -62,9 +61,12 @@ public final class MirrorResource {
             MirrorService mirrors, ClusterView cluster, EveryNode nodes, EveryNode patient, Optional<String> readOnly) {
         this.mirrors = mirrors;
         this.cluster = cluster;
-        this.patient = patient;
+        this.reports = new NodeReports(patient);
+        this.promotion = new Promotion(mirrors, reports);
         this.readOnly = readOnly;
         this.status = new MirrorStatus(mirrors, cluster, nodes);
+        reports.register(VERIFY_SHARED, request -> mirrors.reversal().verifySharedRecords(requested(request.json())));
+        reports.register(REWIND_GROUPS, request -> mirrors.reversal().rewindGroups(requested(request.json())));
         patient.register(
                 POSITIONS,
                 request -> mirrors.bringPositions(request.pathParameter("link"))
@@ -89,18 +91,41 @@ public final class MirrorResource {
                         .with("without_groups", listOf(text()))
                         .with("existing", flag())
                         .with("rules", flag())
-                        .with("quotas", flag()))
+                        .with("quotas", flag())
+                        .with("max_bytes_per_second", number()))
+                .patch("/admin/mirrors/{link}", onCluster(ALTER), this::update)
+                .takes(object().with("source", settings())
+                        .with("topics", listOf(text()))
+                        .with("without_topics", listOf(text()))
+                        .with("groups", listOf(text()))
+                        .with("without_groups", listOf(text()))
+                        .with("rules", flag())
+                        .with("paused", flag())
+                        .with("max_bytes_per_second", number()))
+                .post(
+                        "/admin/mirrors/{link}/verify",
+                        onCluster(ALTER),
+                        request -> promotion.verify(known(request), request))
+                .takes(object().with("topics", listOf(text())).with("skip_checks", listOf(text())))
                 .post("/admin/mirrors/{link}/promote", onCluster(ALTER), this::promote, "dry_run")
-                .takes(object().with("topics", listOf(text())).with("now", flag()))
+                .takes(object().with("topics", listOf(text()))
+                        .with("now", flag())
+                        .with("skip_checks", listOf(text()))
+                        .with("quiet_ms", number()))
                 .delete("/admin/mirrors/{link}", onCluster(ALTER), this::delete);
     }
 
     private String known(ApiRequest request) {
+        return link(request).name();
+    }
+
+    private MirrorLink link(ApiRequest request) {
         String name = request.pathParameter("link");
-        if (!cluster.image().mirrors().links().containsKey(name)) {
+        MirrorLink link = cluster.image().mirrors().links().get(name);
+        if (link == null) {
             throw new RequestRefused(ProblemCode.LINK_NOT_FOUND, "There is no link '" + name + "' to another cluster.");
         }
-        return name;
+        return link;
     }
 
     private void refuseWhereReadOnly() {
@@ -109,23 +134,15 @@ public final class MirrorResource {
         });
     }
 
-    // ---- links
-
     /** The body {@code {"name": "old", "source": {"bootstrap.servers": "kafka:9092"}, "topics": ["orders*"]}}. */
     private Future<ApiReply> create(ApiRequest request) {
         JsonFields body = request.json();
-        Map<String, String> source = new HashMap<>();
-        body.settings("source").forEach((name, value) -> value.ifPresent(text -> source.put(name, text)));
-        MirrorLink wanted =
-                new MirrorLink(body.requiredText("name"), source, filter(body, "topics"), filter(body, "groups"), 0);
+        MirrorLink wanted = requested(body);
         boolean existing = body.flag("existing").orElse(false);
         boolean rules = body.flag("rules").orElse(false);
         boolean quotas = body.flag("quotas").orElse(false);
         body.end();
-        if (wanted.address().isBlank()) {
-            throw new RequestRefused(
-                    ProblemCode.UNPROCESSABLE, "The source needs bootstrap.servers, such as kafka.example:9092.");
-        }
+        requireAddress(wanted);
         Future<LinkPlans.Limits> limits = answer(() -> mirrors.plans().limits(wanted, rules, quotas));
         Future<JsonObject> plan =
                 limits.compose(found -> answer(() -> mirrors.plans().plan(wanted, existing))
@@ -137,13 +154,81 @@ public final class MirrorResource {
         }
         refuseWhereReadOnly();
         // The link comes last: when it is there, everything is that was asked for.
-        return plan.compose(json -> mirrors.bring(limits.result())
+        return plan.compose(json -> (existing ? prepareReverse(request) : Future.<Void>succeededFuture())
+                .compose(prepared -> mirrors.bring(limits.result()))
                 .map(Problems::valueOf)
-                .compose(brought -> mirrors.link(wanted, existing))
+                .map(brought -> rules
+                        ? wanted.with(wanted.options()
+                                .withAcls(Set.copyOf(limits.result().rules())))
+                        : wanted)
+                .compose(link -> answer(() -> mirrors.link(link, existing)))
                 .map(outcome -> {
                     Problems.valueOf(outcome);
                     return ApiReply.json(json);
                 }));
+    }
+
+    private static MirrorLink requested(JsonFields body) {
+        Map<String, String> source = new HashMap<>();
+        body.settings("source").forEach((name, value) -> value.ifPresent(text -> source.put(name, text)));
+        long throttle = body.number("max_bytes_per_second", 0, Long.MAX_VALUE).orElse(MirrorOptions.UNTHROTTLED);
+        return new MirrorLink(
+                body.requiredText("name"),
+                source,
+                filter(body, "topics"),
+                filter(body, "groups"),
+                0,
+                MirrorOptions.DEFAULT.withThrottle(throttle));
+    }
+
+    private static void requireAddress(MirrorLink link) {
+        if (link.address().isBlank()) {
+            throw new RequestRefused(
+                    ProblemCode.UNPROCESSABLE, "The source needs bootstrap.servers, such as kafka.example:9092.");
+        }
+    }
+
+    private Future<Void> prepareReverse(ApiRequest request) {
+        return reports.run(VERIFY_SHARED, request)
+                .compose(shared -> {
+                    NodeReports.requireClean(
+                            shared,
+                            ProblemCode.ILLEGAL_STATE,
+                            "Nothing was changed. Leave out a topic whose records differ, or save its records and delete it here.");
+                    return reports.run(REWIND_GROUPS, request);
+                })
+                .map(rewound -> {
+                    NodeReports.requireClean(rewound, ProblemCode.ILLEGAL_STATE, "No topic was changed.");
+                    return null;
+                });
+    }
+
+    /** The body has the fields to change. New source settings are tried before they are stored. */
+    private Future<ApiReply> update(ApiRequest request) {
+        MirrorLink before = link(request);
+        LinkUpdate update = LinkUpdate.parse(request.json());
+        refuseWhereReadOnly();
+        MirrorLink after = update.apply(before);
+        requireAddress(after);
+        Future<List<String>> foreign = after.source().equals(before.source())
+                ? Future.succeededFuture(List.of())
+                : answer(() -> mirrors.plans().foreignTopics(after));
+        boolean startsAcls = after.options().syncsAcls() && !before.options().syncsAcls();
+        return foreign.compose(topics -> {
+                    if (!topics.isEmpty()) {
+                        throw new RequestRefused(
+                                ProblemCode.UNPROCESSABLE,
+                                "The cluster at %s has none of the mirrored topics, such as %s, under the same topic ID. Check the address and the permissions."
+                                        .formatted(after.address(), topics.get(0)));
+                    }
+                    // The sync creates the ACLs. This only checks that they can be read.
+                    return startsAcls
+                            ? answer(() -> mirrors.plans().limits(after, true, false))
+                                    .mapEmpty()
+                            : Future.succeededFuture();
+                })
+                .compose(tried -> mirrors.update(before.name(), update::apply))
+                .map(outcome -> ApiReply.json(MirrorStatus.settings(Problems.valueOf(outcome))));
     }
 
     private static NameFilter filter(JsonFields body, String what) {
@@ -152,7 +237,7 @@ public final class MirrorResource {
     }
 
     /** What a source has to say against it is a problem of the request. */
-    private static <T> Future<T> answer(Supplier<Future<T>> question) {
+    static <T> Future<T> answer(Supplier<Future<T>> question) {
         return Future.succeededFuture()
                 .compose(begin -> question.get())
                 .recover(failed -> Future.failedFuture(
@@ -182,7 +267,12 @@ public final class MirrorResource {
                 .sorted(Comparator.comparing(MirrorSource.FoundGroup::id))
                 .forEach(group ->
                         groups.add(new JsonObject().put("group", group.id()).put("kind", group.kind())));
-        return new JsonObject().put("topics", topics).put("groups", groups).put("users", new JsonArray(plan.users()));
+        return new JsonObject()
+                .put("topics", topics)
+                .put("groups", groups)
+                .put("users", new JsonArray(plan.users()))
+                .put("configured_groups", new JsonArray(plan.configuredGroups()))
+                .put("dropped_configs", new JsonArray(plan.droppedConfigs()));
     }
 
     private Future<ApiReply> delete(ApiRequest request) {
@@ -194,118 +284,11 @@ public final class MirrorResource {
         });
     }
 
-    // ---- becoming this cluster's own
-
-    /**
-     * The body {@code {"topics": ["orders"], "now": true}}; without {@code now} it is refused while records are missing, or written at the
-     * source. Positions of groups are looked at once more before it is done.
-     */
     private Future<ApiReply> promote(ApiRequest request) {
-        String link = known(request);
-        JsonFields body = request.json();
-        List<String> names = body.texts("topics");
-        NameFilter topics = names.isEmpty() ? NameFilter.ALL : new NameFilter(names, List.of());
-        boolean now = body.flag("now").orElse(false);
-        body.end();
-        boolean dryRun = request.querySwitch("dry_run");
-        if (!dryRun) {
+        MirrorLink link = link(request);
+        if (!request.querySwitch("dry_run")) {
             refuseWhereReadOnly();
         }
-        if (now && !dryRun) {
-            return mirrors.promote(link, topics)
-                    .map(outcome -> ApiReply.json(reply(Problems.valueOf(outcome), Map.of())));
-        }
-        return compare(link, topics).compose(first -> {
-            if (dryRun) {
-                return Future.succeededFuture(ApiReply.json(new JsonObject().put("missing", byTopic(first.missing()))));
-            }
-            refuseWhileMissing(first);
-            Future<SourceComparisons.Comparison> later = positions(request)
-                    .compose(brought -> answer(() -> mirrors.comparisons().compareLater(link, topics)));
-            return later.compose(last -> {
-                refuseWhileMissing(last); // With the positions, topics may have come that are new at the source.
-                refuseWhileWritten(last.writtenSince(first));
-                return mirrors.promote(link, topics).compose(outcome -> {
-                    List<String> promoted = Problems.valueOf(outcome);
-                    // The source may be gone by now, as it is allowed to.
-                    Future<Map<TopicPartition, Long>> late =
-                            mirrors.comparisons().writtenSince(link, last).otherwise(Map.of());
-                    Future<Optional<Integer>> groups =
-                            mirrors.comparisons().groups(link).map(Optional::of).otherwise(Optional.empty());
-                    return Future.all(late, groups).map(all -> {
-                        JsonObject reply = reply(promoted, late.result());
-                        groups.result().ifPresent(count -> reply.put("groups", count));
-                        return ApiReply.json(reply);
-                    });
-                });
-            });
-        });
-    }
-
-    /** What became writable, and how many records were written at the source in the same moment, by topic. */
-    private static JsonObject reply(List<String> promoted, Map<TopicPartition, Long> late) {
-        return new JsonObject().put("promoted", new JsonArray(promoted)).put("late", byTopic(late));
-    }
-
-    private static void refuseWhileMissing(SourceComparisons.Comparison comparison) {
-        if (!comparison.remade().isEmpty()) {
-            throw new RequestRefused(
-                    ProblemCode.ILLEGAL_STATE,
-                    "Deleted at the other cluster and made anew: %s. What is here are records of the old ones: delete them here to have the new ones copied, or promote with what there is now."
-                            .formatted(String.join(", ", comparison.remade())));
-        }
-        JsonObject missing = byTopic(comparison.missing());
-        if (!missing.isEmpty()) {
-            throw new RequestRefused(
-                    ProblemCode.ILLEGAL_STATE,
-                    "%d records are not here yet, of %s: wait until they are, or promote with what there is now."
-                            .formatted(
-                                    comparison.missing().values().stream()
-                                            .mapToLong(Long::longValue)
-                                            .sum(),
-                                    some(missing.fieldNames())));
-        }
-    }
-
-    /** What is written there from now on would be there alone, even if everything is here in this moment. */
-    private static void refuseWhileWritten(Map<TopicPartition, Long> written) {
-        JsonObject topics = byTopic(written);
-        if (!topics.isEmpty()) {
-            throw new RequestRefused(
-                    ProblemCode.ILLEGAL_STATE,
-                    "Producers still write to the other cluster, to %s: stop them first, or promote with what there is now."
-                            .formatted(String.join(", ", topics.fieldNames())));
-        }
-    }
-
-    private static String some(Set<String> topics) {
-        int more = topics.size() - MAX_NAMED;
-        return topics.stream().limit(MAX_NAMED).collect(Collectors.joining(", "))
-                + (more > 0 ? " and " + more + " more" : "");
-    }
-
-    private static JsonObject byTopic(Map<TopicPartition, Long> records) {
-        Map<String, Long> sums = new TreeMap<>();
-        records.forEach((partition, count) -> sums.merge(partition.topic(), count, Long::sum));
-        JsonObject json = new JsonObject();
-        sums.forEach(json::put);
-        return json;
-    }
-
-    private Future<SourceComparisons.Comparison> compare(String link, NameFilter topics) {
-        return answer(() -> mirrors.comparisons().compare(link, topics));
-    }
-
-    /** Has every node bring the positions of the groups that it coordinates; refused where one cannot. */
-    private Future<?> positions(ApiRequest request) {
-        return patient.ask(POSITIONS, request).map(answers -> {
-            if (!answers.unanswered().isEmpty()) {
-                throw new RequestRefused(
-                        ProblemCode.ILLEGAL_STATE,
-                        "The last positions of groups are not here yet: nodes " + answers.unanswered()
-                                + " could not bring them. 'millrace mirror describe' says why.");
-            }
-            return answers;
-        });
+        return promotion.promote(link, request);
     }
 }

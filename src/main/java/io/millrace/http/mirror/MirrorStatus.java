@@ -3,8 +3,10 @@ package io.millrace.http.mirror;
 import io.millrace.cluster.ClusterImage;
 import io.millrace.cluster.ClusterView;
 import io.millrace.cluster.MirrorLink;
+import io.millrace.cluster.NameFilter;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.cluster.EveryNode;
+import io.millrace.mirror.LinkHealth;
 import io.millrace.mirror.MirrorService;
 import io.millrace.mirror.MirroredPartition;
 import io.vertx.core.Future;
@@ -19,6 +21,8 @@ import java.util.TreeMap;
 /** How far mirrors are, as each node knows it of the partitions that it leads, and what that comes to. Thread-safe because its parts are. */
 final class MirrorStatus {
     private static final String NAME = "mirror-status";
+
+    private static final NameFilter NO_NAMES = new NameFilter(List.of(), List.of());
 
     private final MirrorService mirrors;
     private final ClusterView cluster;
@@ -36,6 +40,15 @@ final class MirrorStatus {
         mirrors.links().forEach((name, link) -> {
             link.trouble().ifPresent(why -> all.add(trouble(name, "", why)));
             mirrors.troubles(name).forEach((topic, why) -> all.add(trouble(name, topic, why)));
+            link.health()
+                    .offsetErrors()
+                    .forEach(error -> all.add(trouble(name, "", error).put("kind", "offsets")));
+            link.health().settingsError().ifPresent(error -> all.add(trouble(name, "", error)));
+            link.health()
+                    .leftBehind()
+                    .forEach((topic, offsets) ->
+                            all.add(trouble(name, topic, LinkHealth.describeLeftBehind(topic, offsets))
+                                    .put("kind", "left_behind")));
             for (MirroredPartition partition : link.partitions().values()) {
                 all.add(new JsonObject()
                         .put("link", name)
@@ -48,6 +61,10 @@ final class MirrorStatus {
                                 partition.sourceEnd() == MirroredPartition.UNKNOWN ? null : partition.sourceEnd())
                         .put("records_behind", partition.missing())
                         .put("ms_behind", partition.behindMs())
+                        .put(
+                                "lag_known",
+                                partition.isCurrent() && !link.link().options().paused())
+                        .put("first_copy", !partition.wasComplete())
                         .put("trouble", partition.trouble().orElse(null)));
             }
         });
@@ -87,7 +104,10 @@ final class MirrorStatus {
                     if (element.containsKey("partition")) {
                         found.computeIfAbsent(topic, first -> new ArrayList<>()).add(element);
                     } else {
-                        troubles.add(new JsonObject().put("topic", topic).put("trouble", element.getString("trouble")));
+                        troubles.add(new JsonObject()
+                                .put("topic", topic)
+                                .put("kind", element.getString("kind", "sync"))
+                                .put("trouble", element.getString("trouble")));
                     }
                 });
         JsonArray topics = new JsonArray();
@@ -95,6 +115,7 @@ final class MirrorStatus {
         long own = 0;
         long records = 0;
         long behindMs = 0;
+        boolean lagKnown = true;
         Map<String, String> states = states(image, name);
         for (Map.Entry<String, String> state : states.entrySet()) {
             List<JsonObject> partitions = found.getOrDefault(state.getKey(), List.of());
@@ -105,30 +126,45 @@ final class MirrorStatus {
             own += follows ? 0 : 1;
             records += topicRecords;
             behindMs = Math.max(behindMs, topicMs);
-            topics.add(
-                    topic(state.getKey(), state.getValue(), topicRecords, topicMs, follows ? partitions : List.of()));
+            boolean known = !follows || isLagKnown(image, state.getKey(), partitions);
+            lagKnown &= known;
+            topics.add(topic(state.getKey(), state.getValue(), topicRecords, topicMs, follows ? partitions : List.of())
+                    .put("lag_known", known));
         }
-        JsonObject json = new JsonObject()
-                .put("name", name)
-                .put("source", link == null ? "" : link.address())
-                .put(
-                        "topics_wanted",
-                        new JsonArray(link == null ? List.of() : link.topics().wanted()))
-                .put(
-                        "topics_unwanted",
-                        new JsonArray(link == null ? List.of() : link.topics().unwanted()))
-                .put(
-                        "groups_wanted",
-                        new JsonArray(link == null ? List.of() : link.groups().wanted()))
-                .put(
-                        "groups_unwanted",
-                        new JsonArray(link == null ? List.of() : link.groups().unwanted()))
+        JsonObject json = settings(link == null ? new MirrorLink(name, Map.of(), NO_NAMES, NO_NAMES, 0) : link)
                 .put("following", following)
                 .put("own", own)
                 .put("records_behind", records)
                 .put("ms_behind", behindMs)
+                .put("lag_known", lagKnown)
                 .put("troubles", troubles);
         return whole ? json.put("topics", topics) : json;
+    }
+
+    /** Without the client settings of the source, which can contain passwords. */
+    static JsonObject settings(MirrorLink link) {
+        return new JsonObject()
+                .put("name", link.name())
+                .put("source", link.address())
+                .put("topics_wanted", new JsonArray(link.topics().wanted()))
+                .put("topics_unwanted", new JsonArray(link.topics().unwanted()))
+                .put("groups_wanted", new JsonArray(link.groups().wanted()))
+                .put("groups_unwanted", new JsonArray(link.groups().unwanted()))
+                .put("paused", link.options().paused())
+                .put("max_bytes_per_second", link.options().maxBytesPerSecond())
+                .put("rules", link.options().syncsAcls());
+    }
+
+    /** A partition without a report, or without a recent response of the source, has an unknown lag and not a lag of zero. */
+    private static boolean isLagKnown(ClusterImage image, String topic, List<JsonObject> partitions) {
+        long known = partitions.stream()
+                .filter(partition -> partition.getBoolean("lag_known", partition.getValue("source_end") != null))
+                .map(partition -> partition.getInteger("partition"))
+                .distinct()
+                .count();
+        return image.topic(topic)
+                .filter(found -> found.partitions().size() == known)
+                .isPresent();
     }
 
     private static JsonObject topic(

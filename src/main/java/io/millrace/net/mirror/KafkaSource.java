@@ -1,6 +1,5 @@
 package io.millrace.net.mirror;
 
-import io.millrace.cluster.NameFilter;
 import io.millrace.cluster.controller.SeenTerm;
 import io.millrace.common.TopicPartition;
 import io.millrace.mirror.LogTip;
@@ -9,31 +8,44 @@ import io.millrace.mirror.MirrorSource.FoundGroup;
 import io.millrace.mirror.MirrorSource.FoundPosition;
 import io.millrace.mirror.MirrorSource.FoundTopic;
 import io.millrace.mirror.MirroredPartition;
+import io.millrace.mirror.compare.OffsetRange;
+import io.millrace.mirror.compare.RecordChecksum;
 import io.millrace.quota.QuotaChange;
 import io.millrace.security.access.AccessRule;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.common.errors.SecurityDisabledException;
 
 /** A cluster that speaks Kafka's protocol. Thread-safe because its parts are; the thread that fetches begins with the first partition. */
 final class KafkaSource implements MirrorSource {
     private final SourceAdmin admin;
+    private final SourceGroups groups;
     private final SourceStream stream;
     private final String name;
     private final AtomicBoolean started = new AtomicBoolean();
 
     KafkaSource(Vertx vertx, SourceSettings settings, Consumer<SeenTerm> terms) {
         this.admin = new SourceAdmin(vertx, settings);
+        this.groups = new SourceGroups(admin, settings.link().address());
         this.stream = new SourceStream(settings, terms);
         this.name = settings.link().name();
     }
 
     @Override
-    public Future<List<FoundTopic>> topics(NameFilter names) {
+    public Future<List<FoundTopic>> topics(Predicate<String> names) {
         return admin.topics(names);
+    }
+
+    @Override
+    public Future<Set<String>> absent(List<String> topics) {
+        return admin.absent(topics);
     }
 
     @Override
@@ -43,17 +55,22 @@ final class KafkaSource implements MirrorSource {
 
     @Override
     public Future<List<FoundGroup>> groups() {
-        return admin.groups();
+        return groups.list();
     }
 
     @Override
-    public Future<Map<String, Map<TopicPartition, FoundPosition>>> positions(List<String> groups) {
-        return admin.positions(groups);
+    public Future<PerGroup<Map<TopicPartition, FoundPosition>>> offsets(List<FoundGroup> wanted) {
+        return groups.offsets(wanted);
     }
 
     @Override
-    public Future<Map<String, Map<TopicPartition, Long>>> sharePositions(List<String> groups) {
-        return admin.sharePositions(groups);
+    public Future<PerGroup<Boolean>> active(List<FoundGroup> wanted) {
+        return groups.active(wanted);
+    }
+
+    @Override
+    public Future<PerGroup<Map<String, String>>> groupConfigs(Predicate<String> names) {
+        return groups.configs(names);
     }
 
     @Override
@@ -67,13 +84,34 @@ final class KafkaSource implements MirrorSource {
     }
 
     @Override
+    public boolean hasNoAuthorizer(Throwable failure) {
+        return failure.getCause() != null
+                && SourceErrors.cause(failure.getCause()) instanceof SecurityDisabledException;
+    }
+
+    @Override
     public Future<List<QuotaChange>> quotas() {
         return admin.quotas();
     }
 
     @Override
     public Future<Map<TopicPartition, Long>> ends(List<TopicPartition> partitions) {
-        return admin.ends(partitions);
+        return admin.offsets(partitions, OffsetSpec.latest());
+    }
+
+    @Override
+    public Future<Map<TopicPartition, Long>> starts(List<TopicPartition> partitions) {
+        return admin.offsets(partitions, OffsetSpec.earliest());
+    }
+
+    @Override
+    public Future<Map<TopicPartition, List<RecordChecksum>>> checksums(Map<TopicPartition, OffsetRange> ranges) {
+        return admin.checksums(ranges);
+    }
+
+    @Override
+    public void limit(boolean paused, long maxBytesPerSecond) {
+        stream.limit(paused, maxBytesPerSecond);
     }
 
     @Override

@@ -2,13 +2,13 @@ package io.millrace.net.mirror;
 
 import io.millrace.cluster.InternalTopics;
 import io.millrace.cluster.MirrorLink;
-import io.millrace.cluster.NameFilter;
 import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
 import io.millrace.mirror.LogTip;
-import io.millrace.mirror.MirrorSource.FoundGroup;
-import io.millrace.mirror.MirrorSource.FoundPosition;
 import io.millrace.mirror.MirrorSource.FoundTopic;
+import io.millrace.mirror.compare.OffsetRange;
+import io.millrace.mirror.compare.RecordChecksum;
+import io.millrace.mirror.compare.SourceTopicIds;
 import io.millrace.quota.QuotaChange;
 import io.millrace.security.access.AccessRule;
 import io.vertx.core.Context;
@@ -22,20 +22,21 @@ import java.net.Socket;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.ClientUtils;
 import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.admin.Config;
-import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.ListOffsetsResult.ListOffsetsResultInfo;
-import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
@@ -43,9 +44,11 @@ import org.apache.kafka.clients.admin.TopicListing;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.Node;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.quota.ClientQuotaFilter;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -56,14 +59,9 @@ import org.slf4j.LoggerFactory;
  * client is, and there is one at most.
  */
 final class SourceAdmin {
-    /** Notes of an earlier {@code mirror back}, which keeps them there as a group. */
-    private static final String WAY_BACK = "millrace-way-back";
-
     private static final Logger log = LoggerFactory.getLogger(SourceAdmin.class);
 
     private static final int CONNECT_MS = 5_000;
-
-    private static final int POSITIONS_AT_ONCE = 500;
 
     private final Vertx vertx;
     private final MirrorLink link;
@@ -79,7 +77,7 @@ final class SourceAdmin {
         this.settings = settings;
     }
 
-    private <T> Future<T> ask(Function<Admin, KafkaFuture<T>> question) {
+    <T> Future<T> ask(Function<Admin, KafkaFuture<T>> question) {
         return ask(question, "");
     }
 
@@ -103,6 +101,25 @@ final class SourceAdmin {
                         false)
                 .onFailure(thrown -> answer.tryFail(SourceErrors.trouble(link.address(), thrown)));
         return answer.future();
+    }
+
+    /** Sends a request whose result has a future for each key, and waits for all of them. A failure of one key leaves the others intact. */
+    <T> Future<Map<String, Future<T>>> askEach(Function<Admin, Map<String, KafkaFuture<T>>> request) {
+        Context context = vertx.getOrCreateContext();
+        return ask(admin -> KafkaFuture.completedFuture(request.apply(admin))).compose(pending -> {
+            Map<String, Future<T>> results = new HashMap<>();
+            pending.forEach(
+                    (key, result) -> results.put(key, Future.fromCompletionStage(result.toCompletionStage(), context)));
+            return Future.join(List.copyOf(results.values())).transform(all -> Future.succeededFuture(results));
+        });
+    }
+
+    /** The configs of resources by name. */
+    Future<Map<String, Future<Config>>> configs(ConfigResource.Type type, Collection<String> names) {
+        List<ConfigResource> resources =
+                names.stream().map(name -> new ConfigResource(type, name)).toList();
+        return askEach(admin -> admin.describeConfigs(resources).values().entrySet().stream()
+                .collect(Collectors.toMap(entry -> entry.getKey().name(), Map.Entry::getValue)));
     }
 
     private Admin admin() {
@@ -160,13 +177,13 @@ final class SourceAdmin {
 
     // ---- topics
 
-    Future<List<FoundTopic>> topics(NameFilter names) {
+    Future<List<FoundTopic>> topics(Predicate<String> names) {
         return ask(admin -> admin.listTopics(new ListTopicsOptions().listInternal(false))
                         .listings())
                 .compose(listings -> {
                     List<String> wanted = listings.stream()
                             .map(TopicListing::name)
-                            .filter(name -> names.takes(name) && !InternalTopics.contains(name))
+                            .filter(name -> names.test(name) && !InternalTopics.contains(name))
                             .sorted()
                             .toList();
                     return wanted.isEmpty() ? Future.succeededFuture(List.of()) : describe(wanted);
@@ -174,48 +191,63 @@ final class SourceAdmin {
     }
 
     private Future<List<FoundTopic>> describe(List<String> names) {
-        List<ConfigResource> resources = names.stream()
-                .map(name -> new ConfigResource(ConfigResource.Type.TOPIC, name))
-                .toList();
-        Future<Map<String, TopicDescription>> descriptions =
-                ask(admin -> admin.describeTopics(names).allTopicNames());
-        return descriptions.compose(topics -> ask(admin -> KafkaFuture.completedFuture(
-                        admin.describeConfigs(resources).values()))
-                .compose(this::visible)
-                .map(configs -> topics.values().stream()
-                        .map(topic -> found(topic, configs.get(topic.name())))
-                        .toList()));
+        return ask(admin -> admin.describeTopics(names).allTopicNames())
+                .compose(topics -> clusterIdFor(topics.values())
+                        .compose(clusterId -> configs(ConfigResource.Type.TOPIC, names)
+                                .map(configs -> topics.values().stream()
+                                        .map(topic -> found(topic, clusterId, configs.get(topic.name())))
+                                        .toList())));
     }
 
-    /** By topic; settings may need a right of their own, and records come without them. */
-    private Future<Map<String, Config>> visible(Map<ConfigResource, KafkaFuture<Config>> asked) {
-        Context context = vertx.getOrCreateContext();
-        Map<String, Config> configs = new HashMap<>();
-        List<Future<Config>> answers = asked.entrySet().stream()
-                .map(entry -> Future.fromCompletionStage(entry.getValue().toCompletionStage(), context)
-                        .onSuccess(config -> configs.put(entry.getKey().name(), config)))
-                .toList();
-        return Future.join(answers).transform(all -> Future.succeededFuture(configs));
+    /** Only needed to derive IDs for topics that have none. */
+    private Future<String> clusterIdFor(Collection<TopicDescription> topics) {
+        return topics.stream().anyMatch(topic -> idOf(topic).equals(TopicId.ZERO))
+                ? ask(admin -> admin.describeCluster().clusterId())
+                : Future.succeededFuture("");
     }
 
-    private static FoundTopic found(TopicDescription topic, @Nullable Config config) {
+    private static TopicId idOf(TopicDescription topic) {
+        Uuid id = topic.topicId();
+        return id == null ? TopicId.ZERO : new TopicId(id.getMostSignificantBits(), id.getLeastSignificantBits());
+    }
+
+    /** Configs need a permission of their own, and records are mirrored without them. */
+    private static FoundTopic found(TopicDescription topic, String clusterId, @Nullable Future<Config> config) {
         Map<String, String> settings = new HashMap<>();
-        if (config != null) {
-            config.entries().stream()
-                    .filter(entry -> entry.value() != null)
-                    .forEach(entry -> settings.put(entry.name(), entry.value()));
+        Set<String> explicit = new HashSet<>();
+        if (config != null && config.succeeded()) {
+            for (ConfigEntry entry : config.result().entries()) {
+                if (entry.value() != null) {
+                    settings.put(entry.name(), entry.value());
+                }
+                if (entry.source() == ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG) {
+                    explicit.add(entry.name());
+                }
+            }
         }
         return new FoundTopic(
-                new TopicId(
-                        topic.topicId().getMostSignificantBits(),
-                        topic.topicId().getLeastSignificantBits()),
+                SourceTopicIds.of(idOf(topic), clusterId, topic.name()),
                 topic.name(),
                 topic.partitions().size(),
                 topic.partitions().stream()
                         .mapToInt(partition -> partition.replicas().size())
                         .max()
                         .orElse(1),
-                settings);
+                settings,
+                explicit);
+    }
+
+    Future<Set<String>> absent(List<String> topics) {
+        if (topics.isEmpty()) {
+            return Future.succeededFuture(Set.of());
+        }
+        return askEach(admin -> admin.describeTopics(topics).topicNameValues())
+                .map(results -> results.entrySet().stream()
+                        .filter(result -> result.getValue().failed()
+                                && SourceErrors.cause(result.getValue().cause())
+                                        instanceof UnknownTopicOrPartitionException)
+                        .map(Map.Entry::getKey)
+                        .collect(Collectors.toSet()));
     }
 
     /** By the largest replica of each partition, since one that copies is smaller. */
@@ -243,25 +275,35 @@ final class SourceAdmin {
                 });
     }
 
-    Future<Map<TopicPartition, Long>> ends(Collection<TopicPartition> partitions) {
-        return latest(partitions).map(found -> {
-            Map<TopicPartition, Long> ends = new HashMap<>();
-            found.forEach((partition, end) -> ends.put(own(partition), end.offset()));
-            return ends;
+    Future<Map<TopicPartition, Long>> offsets(Collection<TopicPartition> partitions, OffsetSpec spec) {
+        return listOffsets(partitions, spec).map(found -> {
+            Map<TopicPartition, Long> offsets = new HashMap<>();
+            found.forEach((partition, listed) -> offsets.put(own(partition), listed.offset()));
+            return offsets;
         });
     }
 
-    private Future<Map<org.apache.kafka.common.TopicPartition, ListOffsetsResultInfo>> latest(
-            Collection<TopicPartition> partitions) {
+    private Future<Map<org.apache.kafka.common.TopicPartition, ListOffsetsResultInfo>> listOffsets(
+            Collection<TopicPartition> partitions, OffsetSpec spec) {
         Map<org.apache.kafka.common.TopicPartition, OffsetSpec> wanted = new HashMap<>();
-        partitions.forEach(partition -> wanted.put(theirs(partition), OffsetSpec.latest()));
-        return ask(admin -> admin.listOffsets(wanted).all());
+        partitions.forEach(partition -> wanted.put(theirs(partition), spec));
+        return wanted.isEmpty()
+                ? Future.succeededFuture(Map.of())
+                : ask(admin -> admin.listOffsets(wanted).all());
+    }
+
+    Future<Map<TopicPartition, List<RecordChecksum>>> checksums(Map<TopicPartition, OffsetRange> ranges) {
+        if (ranges.isEmpty()) {
+            return Future.succeededFuture(Map.of());
+        }
+        return vertx.executeBlocking(() -> SourceChecksums.read(settings.read(), ranges), false)
+                .recover(thrown -> Future.failedFuture(SourceErrors.trouble(link.address(), thrown)));
     }
 
     Future<Map<TopicPartition, Long>> sharedEnds(Map<TopicPartition, LogTip> here) {
         Map<org.apache.kafka.common.TopicPartition, LogTip> tips = new HashMap<>();
         here.forEach((partition, tip) -> tips.put(theirs(partition), tip));
-        return latest(here.keySet())
+        return listOffsets(here.keySet(), OffsetSpec.latest())
                 .compose(there -> vertx.executeBlocking(() -> SharedEnds.find(settings.read(), tips, there), false)
                         .recover(thrown -> Future.failedFuture(SourceErrors.trouble(link.address(), thrown))))
                 .map(found -> {
@@ -271,11 +313,11 @@ final class SourceAdmin {
                 });
     }
 
-    private static org.apache.kafka.common.TopicPartition theirs(TopicPartition partition) {
+    static org.apache.kafka.common.TopicPartition theirs(TopicPartition partition) {
         return new org.apache.kafka.common.TopicPartition(partition.topic(), partition.partition());
     }
 
-    private static TopicPartition own(org.apache.kafka.common.TopicPartition partition) {
+    static TopicPartition own(org.apache.kafka.common.TopicPartition partition) {
         return new TopicPartition(partition.topic(), partition.partition());
     }
 
@@ -303,71 +345,5 @@ final class SourceAdmin {
                         .map(quota -> SourceRules.quota(quota.getKey(), quota.getValue()))
                         .filter(change -> change.complaint().isEmpty())
                         .toList());
-    }
-
-    // ---- groups
-
-    Future<List<FoundGroup>> groups() {
-        return ask(admin -> admin.listGroups().all())
-                .map(groups -> groups.stream()
-                        .filter(group -> !group.groupId().equals(WAY_BACK))
-                        .map(group -> new FoundGroup(
-                                group.groupId(),
-                                group.type()
-                                        .map(type -> type.toString().toLowerCase(Locale.ROOT))
-                                        .orElse("classic")))
-                        .toList());
-    }
-
-    Future<Map<String, Map<TopicPartition, FoundPosition>>> positions(List<String> groups) {
-        Map<String, Map<TopicPartition, FoundPosition>> all = new HashMap<>();
-        Future<Void> asked = Future.succeededFuture();
-        for (int from = 0; from < groups.size(); from += POSITIONS_AT_ONCE) {
-            List<String> some = groups.subList(from, Math.min(groups.size(), from + POSITIONS_AT_ONCE));
-            asked = asked.compose(before -> some(some)).map(found -> {
-                all.putAll(found);
-                return null;
-            });
-        }
-        return asked.map(done -> all);
-    }
-
-    private Future<Map<String, Map<TopicPartition, FoundPosition>>> some(List<String> groups) {
-        Map<String, ListConsumerGroupOffsetsSpec> wanted = new HashMap<>();
-        groups.forEach(group -> wanted.put(group, new ListConsumerGroupOffsetsSpec()));
-        return ask(admin -> admin.listConsumerGroupOffsets(wanted).all()).map(found -> {
-            Map<String, Map<TopicPartition, FoundPosition>> positions = new HashMap<>();
-            found.forEach((group, offsets) -> {
-                Map<TopicPartition, FoundPosition> ofGroup = new HashMap<>();
-                offsets.forEach((partition, offset) -> {
-                    if (offset != null) {
-                        ofGroup.put(
-                                own(partition),
-                                new FoundPosition(
-                                        offset.offset(), offset.leaderEpoch().orElse(-1), offset.metadata()));
-                    }
-                });
-                positions.put(group, ofGroup);
-            });
-            return positions;
-        });
-    }
-
-    Future<Map<String, Map<TopicPartition, Long>>> sharePositions(List<String> groups) {
-        Map<String, ListShareGroupOffsetsSpec> wanted = new HashMap<>();
-        groups.forEach(group -> wanted.put(group, new ListShareGroupOffsetsSpec()));
-        return ask(admin -> admin.listShareGroupOffsets(wanted).all()).map(found -> {
-            Map<String, Map<TopicPartition, Long>> positions = new HashMap<>();
-            found.forEach((group, offsets) -> {
-                Map<TopicPartition, Long> ofGroup = new HashMap<>();
-                offsets.forEach((partition, offset) -> {
-                    if (offset != null && offset.startOffset() >= 0) {
-                        ofGroup.put(own(partition), offset.startOffset());
-                    }
-                });
-                positions.put(group, ofGroup);
-            });
-            return positions;
-        });
     }
 }

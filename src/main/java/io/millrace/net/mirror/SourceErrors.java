@@ -38,7 +38,7 @@ final class SourceErrors {
         };
     }
 
-    private static Throwable cause(Throwable thrown) {
+    static Throwable cause(Throwable thrown) {
         Throwable cause = thrown;
         while (cause.getCause() != null
                 && (cause instanceof ExecutionException

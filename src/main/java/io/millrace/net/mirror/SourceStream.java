@@ -1,6 +1,7 @@
 package io.millrace.net.mirror;
 
 import io.millrace.cluster.MirrorLink;
+import io.millrace.cluster.MirrorOptions;
 import io.millrace.cluster.controller.SeenTerm;
 import io.millrace.mirror.MirroredPartition;
 import io.millrace.net.mirror.SourceQuestions.Asked;
@@ -67,6 +68,7 @@ final class SourceStream implements Runnable {
     private final ApiVersions versions = new ApiVersions();
     private final long budgetBytes =
             Math.max(LEAST_BUDGET_BYTES, Runtime.getRuntime().maxMemory() / PART_OF_HEAP);
+    private final FetchThrottle throttle = new FetchThrottle();
     private final SourceLeaders leaders;
     private final SourceAnswers answers;
     private final SourceQuestions questions;
@@ -74,7 +76,10 @@ final class SourceStream implements Runnable {
 
     private volatile @Nullable NetworkClient client;
     private volatile boolean closed;
+    private volatile Limit wantedLimit = new Limit(false, MirrorOptions.UNTHROTTLED);
     private int nextNode = 1_000_000;
+
+    private record Limit(boolean paused, long maxBytesPerSecond) {}
 
     SourceStream(SourceSettings settings, Consumer<SeenTerm> terms) {
         this.link = settings.link();
@@ -109,6 +114,11 @@ final class SourceStream implements Runnable {
                 left.next(null);
             }
         });
+    }
+
+    /** Takes effect before the next request; any thread. */
+    void limit(boolean paused, long maxBytesPerSecond) {
+        wantedLimit = new Limit(paused, maxBytesPerSecond);
     }
 
     void close() {
@@ -181,11 +191,13 @@ final class SourceStream implements Runnable {
     private void turn(NetworkClient network) {
         happen();
         long nowMs = time.milliseconds();
+        Limit limit = wantedLimit;
+        throttle.set(limit.paused(), limit.maxBytesPerSecond());
         leaders.ask(network, followed.values(), nowMs);
         followed.values().stream().filter(mirror -> mirror.isLost(nowMs)).forEach(this::locate);
         Map<Integer, List<FollowedMirror>> ready = new HashMap<>();
         for (FollowedMirror mirror : followed.values()) {
-            if (mirror.isReady(nowMs) && isInTerm(mirror, nowMs)) {
+            if (throttle.allowsRequest(nowMs) && mirror.isReady(nowMs) && isInTerm(mirror, nowMs)) {
                 ready.computeIfAbsent(mirror.broker(), broker -> new ArrayList<>())
                         .add(mirror);
             }
@@ -234,6 +246,9 @@ final class SourceStream implements Runnable {
         for (FollowedMirror mirror : mirrors) {
             SourceLane lane = ofBroker.get(
                     Math.floorMod(mirror.partition().topicPartition().hashCode(), LANES));
+            if (throttle.isThrottled()) {
+                mirror.plainUntil(nowMs + POLL_MS); // Parallel fetches would only exceed the throttle.
+            }
             boolean free = !lane.isBusy() || !mirror.pieces().isEmpty();
             if (free && !aside.fetch(network, ofBroker.subList(LANES, ofBroker.size()), mirror, nowMs)) {
                 byLane.computeIfAbsent(lane, first -> new ArrayList<>()).add(mirror);
@@ -300,7 +315,7 @@ final class SourceStream implements Runnable {
                 network,
                 lane,
                 wanted,
-                maxBytes,
+                throttle.maxRequestBytes(maxBytes),
                 nowMs,
                 (response, found) -> answered(network, lane, wanted, response, found));
     }
@@ -322,11 +337,12 @@ final class SourceStream implements Runnable {
         int sizeBytes = 0;
         for (Map.Entry<Asked, FetchResponseData.PartitionData> entry : found.entrySet()) {
             Asked question = entry.getKey();
-            if (followed.get(question.mirror().partition()) == question.mirror()) {
+            if (!throttle.isPaused() && followed.get(question.mirror().partition()) == question.mirror()) {
                 sizeBytes += answers.take(network, lane, question.mirror(), question.point(), entry.getValue());
             }
         }
         lane.answered(sizeBytes);
+        throttle.received(sizeBytes, time.milliseconds());
         Errors error = ((FetchResponse) response.responseBody()).error();
         if (error != Errors.NONE) {
             onUnreachable(

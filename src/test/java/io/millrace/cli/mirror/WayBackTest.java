@@ -64,7 +64,7 @@ class WayBackTest {
         Await.until(
                 "it is led over",
                 () -> here.http()
-                        .post("/admin/mirrors/migration/promote", "{}")
+                        .post("/admin/mirrors/migration/promote", "{\"quiet_ms\": 0}")
                         .body()
                         .matches("(?s).*\"promoted\":\\[[^]]*\"orders\".*"));
     }

@@ -133,7 +133,7 @@ class MirrorDecisionsTest {
     void makesAMirrorOurOwnInATermFarAboveThoseOfItsSource() {
         ClusterState state = mirror(linked, orders(ID, 1, Map.of()));
 
-        Decision<List<String>> promoted = MirrorDecisions.promote(state, "west", NameFilter.ALL);
+        Decision<List<String>> promoted = MirrorDecisions.promote(state, "west", topic -> true);
         ClusterState after = state.apply(promoted.changes());
 
         assertThat(promoted.reply()).containsExactly("orders");
@@ -147,7 +147,7 @@ class MirrorDecisionsTest {
     void endsALinkOnlyWhenNothingFollowsItsSource() {
         ClusterState state = mirror(linked, orders(ID, 1, Map.of()));
         ClusterState promoted = state.apply(
-                MirrorDecisions.promote(state, "west", NameFilter.ALL).changes());
+                MirrorDecisions.promote(state, "west", topic -> true).changes());
 
         assertThat(decisions.unlink(state, "west").reply()).isInstanceOf(Outcome.Refused.class);
         assertThat(promoted.apply(decisions.unlink(promoted, "west").changes())

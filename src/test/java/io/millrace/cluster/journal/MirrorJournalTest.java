@@ -8,9 +8,14 @@ import io.millrace.cluster.MetadataChange.MirrorLinked;
 import io.millrace.cluster.MetadataChange.MirrorTopicChanged;
 import io.millrace.cluster.MetadataChange.MirrorUnlinked;
 import io.millrace.cluster.MirrorLink;
+import io.millrace.cluster.MirrorOptions;
 import io.millrace.cluster.MirrorTopic;
 import io.millrace.cluster.NameFilter;
 import io.millrace.common.TopicId;
+import io.millrace.security.access.AccessRule;
+import io.millrace.security.access.Operation;
+import io.millrace.security.access.ResourceKind;
+import io.millrace.security.access.ResourcePattern;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -19,6 +24,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class MirrorJournalTest {
@@ -44,6 +50,22 @@ class MirrorJournalTest {
         List<MetadataChange> changes = List.of(
                 new MirrorLinked(link),
                 new MirrorLinked(other),
+                new MirrorLinked(new MirrorLink(
+                        "north",
+                        Map.of(),
+                        NameFilter.ALL,
+                        NameFilter.ALL,
+                        0,
+                        new MirrorOptions(
+                                true,
+                                1_000,
+                                true,
+                                Set.of(new AccessRule(
+                                        new ResourcePattern(ResourceKind.TOPIC, "pay", true),
+                                        "User:ann",
+                                        "*",
+                                        Operation.READ,
+                                        true))))),
                 new MirrorTopicChanged(new TopicId(1, 1), new MirrorTopic("west", true)),
                 new MirrorTopicChanged(new TopicId(2, 2), new MirrorTopic("west", false)),
                 new MirrorUnlinked("east"));

@@ -1,0 +1,108 @@
+package io.millrace.cli.mirror;
+
+import io.millrace.cli.terminal.CommandFailure;
+import io.millrace.common.Quoted;
+import io.millrace.common.TopicId;
+import io.millrace.mirror.compare.SourceTopicIds;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ExecutionException;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewPartitions;
+import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.errors.InvalidPartitionsException;
+
+/**
+ * The topics that {@code mirror back} writes to the cluster that they came from. Confined to its command.
+ *
+ * @param selected which topics the user wants to go back
+ */
+record BackTopics(Admin here, Admin there, Predicate<String> selected) {
+    /**
+     * The selected topics of this cluster at one moment. Immutable.
+     *
+     * @param shared the partition counts of those that both clusters have under the same ID
+     * @param growing those of them that have fewer partitions at the other cluster
+     * @param onlyHere the partition counts of the others
+     */
+    record Found(Map<String, Integer> shared, Set<String> growing, Map<String, Integer> onlyHere) {
+        Set<TopicPartition> partitions() {
+            return partitionsOf(shared);
+        }
+    }
+
+    static Set<TopicPartition> partitionsOf(Map<String, Integer> counts) {
+        Set<TopicPartition> partitions = new HashSet<>();
+        counts.forEach((topic, count) ->
+                IntStream.range(0, count).forEach(partition -> partitions.add(new TopicPartition(topic, partition))));
+        return partitions;
+    }
+
+    /** A topic that was recreated on either side has another ID, and other records. */
+    Found find() throws ExecutionException, InterruptedException {
+        Map<String, TopicDescription> ours = describe(here, selected);
+        Map<String, TopicDescription> theirs = describe(there, ours::containsKey);
+        String clusterId = there.describeCluster().clusterId().get();
+        Found found = new Found(new TreeMap<>(), new TreeSet<>(), new TreeMap<>());
+        ours.forEach((name, topic) -> {
+            TopicDescription other = theirs.get(name);
+            int count = topic.partitions().size();
+            boolean same = other != null
+                    && SourceTopicIds.of(idOf(other), clusterId, name).equals(idOf(topic));
+            (same ? found.shared() : found.onlyHere()).put(name, count);
+            if (same && Objects.requireNonNull(other).partitions().size() < count) {
+                found.growing().add(name);
+            }
+        });
+        return found;
+    }
+
+    private static Map<String, TopicDescription> describe(Admin admin, Predicate<String> filter)
+            throws ExecutionException, InterruptedException {
+        return admin.describeTopics(
+                        admin.listTopics().names().get().stream().filter(filter).toList())
+                .allTopicNames()
+                .get();
+    }
+
+    private static TopicId idOf(TopicDescription topic) {
+        Uuid id = topic.topicId();
+        return id == null ? TopicId.ZERO : new TopicId(id.getMostSignificantBits(), id.getLeastSignificantBits());
+    }
+
+    /** Adds the partitions to the other cluster that were added here after the cut-over. */
+    void addPartitions(Found found) throws ExecutionException, InterruptedException {
+        for (String topic : found.growing()) {
+            int count = found.shared().getOrDefault(topic, 0);
+            try {
+                there.createPartitions(Map.of(topic, NewPartitions.increaseTo(count)))
+                        .all()
+                        .get();
+            } catch (ExecutionException failed) {
+                if (PassingTrouble.of(failed).isPresent()) {
+                    throw failed;
+                }
+                // A broker that has not seen an earlier request yet still lists the old count.
+                if (!(failed.getCause() instanceof InvalidPartitionsException)) {
+                    throw CommandFailure.failed(
+                            ("%s has %d partitions here and fewer at the other cluster, where they could not be added: %s"
+                                            + " Add them there, or grant ALTER on the topic, and run this again.")
+                                    .formatted(
+                                            topic,
+                                            count,
+                                            Quoted.ended(Objects.requireNonNullElse(failed.getCause(), failed)
+                                                    .getMessage())),
+                            failed);
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,43 @@
+package io.millrace.cli.mirror;
+
+import io.millrace.cli.client.NodeOptions;
+import io.millrace.cli.terminal.Console;
+import io.millrace.cli.terminal.ExitCode;
+import io.vertx.core.json.JsonObject;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** Pauses a link. */
+@Command(
+        name = "pause",
+        description =
+                "Stop mirroring records, topics, configs, committed offsets and ACLs until 'mirror resume'. The topics stay read-only.")
+final class MirrorPauseCommand implements Callable<Integer> {
+    private final Console console;
+
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "link",
+            description = "Name of the link; may be left out where there is one.")
+    private Optional<String> name = Optional.empty();
+
+    @Mixin
+    private NodeOptions options = new NodeOptions();
+
+    MirrorPauseCommand(Console console) {
+        this.console = console;
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+        Links links = new Links(options.node());
+        String link = links.name(name);
+        links.update(link, new JsonObject().put("paused", true));
+        console.note("The link " + link
+                + " is paused. Resume it before retention at the source deletes records that are not mirrored yet.");
+        return ExitCode.OK;
+    }
+}

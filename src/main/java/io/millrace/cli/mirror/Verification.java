@@ -1,0 +1,99 @@
+package io.millrace.cli.mirror;
+
+import io.millrace.cli.terminal.CommandFailure;
+import io.millrace.cli.terminal.Console;
+import io.millrace.cli.terminal.Wording;
+import io.millrace.common.Clock;
+import io.millrace.mirror.compare.Difference;
+import io.millrace.mirror.compare.Difference.Check;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * The result of comparing two clusters. Immutable.
+ *
+ * @param omitted how many more differences there are
+ */
+record Verification(int partitions, List<Difference> differences, int omitted, Set<Check> skipped) {
+    /** Long enough for a new topic or a new leader to be picked up. */
+    static final Duration SETTLE = Duration.ofSeconds(12);
+
+    private static final long RETRY_MS = 1_000;
+
+    static Verification parse(JsonObject report, Set<Check> skipped) {
+        return new Verification(
+                report.getInteger("partitions"),
+                Links.objects(report.getJsonArray("differences")).stream()
+                        .map(found -> Difference.parse(
+                                found.getString("check"), found.getString("severity"), found.getString("message")))
+                        .toList(),
+                report.getInteger("omitted"),
+                skipped);
+    }
+
+    static JsonObject scope(List<String> topics, Set<Check> skipped) {
+        return new JsonObject()
+                .put("topics", new JsonArray(topics))
+                .put(
+                        "skip_checks",
+                        new JsonArray(skipped.stream().map(Check::label).toList()));
+    }
+
+    /** Verifies a link, again and again until nothing blocks or the time is over. */
+    static Verification run(
+            Links links, Clock clock, String link, List<String> topics, Set<Check> skipped, Duration timeout)
+            throws InterruptedException {
+        long deadlineMs = clock.monotonicMs() + timeout.toMillis();
+        while (true) {
+            Verification result = parse(links.verify(link, scope(topics, skipped)), skipped);
+            if (!result.blocks() || clock.monotonicMs() >= deadlineMs) {
+                return result;
+            }
+            Thread.sleep(RETRY_MS);
+        }
+    }
+
+    boolean blocks() {
+        return differences.stream().anyMatch(Difference::blocks);
+    }
+
+    /** The differences, one on each line. */
+    List<String> lines() {
+        List<String> lines = new ArrayList<>(
+                differences.stream().map(difference -> "  " + difference).toList());
+        if (omitted > 0) {
+            lines.add("  and " + omitted + " more");
+        }
+        return lines;
+    }
+
+    /** What passed, for a verification that does not block. */
+    String summary() {
+        return "Verified " + Wording.count(partitions, "partition")
+                + (differences.isEmpty()
+                        ? ": no differences."
+                        : ", with " + Wording.count(differences.size() + omitted, "warning") + ".")
+                + (skipped.isEmpty()
+                        ? ""
+                        : " Not checked: " + skipped.stream().map(Check::label).collect(Collectors.joining(", "))
+                                + ".");
+    }
+
+    /**
+     * Prints the result, and ends the command if there is a difference or an unknown.
+     *
+     * @param state what the user needs to know about the two clusters then
+     */
+    void require(Console console, String state) {
+        lines().forEach(console::note);
+        if (blocks()) {
+            throw CommandFailure.failed("Verification failed. " + state);
+        }
+        console.note(summary());
+    }
+}

@@ -1,0 +1,187 @@
+package io.millrace.http.mirror;
+
+import io.millrace.cluster.MirrorLink;
+import io.millrace.cluster.NameFilter;
+import io.millrace.common.TopicPartition;
+import io.millrace.http.ApiReply;
+import io.millrace.http.ApiRequest;
+import io.millrace.http.JsonFields;
+import io.millrace.http.ProblemCode;
+import io.millrace.http.Problems;
+import io.millrace.http.RequestRefused;
+import io.millrace.mirror.MirrorService;
+import io.millrace.mirror.MirrorVerifier.Report;
+import io.millrace.mirror.SourceComparisons.Comparison;
+import io.millrace.mirror.VerifyScope;
+import io.millrace.mirror.compare.Difference.Check;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Verifies a link, and promotes its topics once the verification passes. Thread-safe because its parts are. */
+final class Promotion {
+    private static final String VERIFY = "mirror-verify";
+    private static final String VERIFY_CUT_OVER = "mirror-verify-cut-over";
+
+    /** So many topics are named in a sentence. */
+    private static final int MAX_NAMED = 5;
+
+    private static final long MAX_QUIET_MS = 86_400_000;
+
+    private final MirrorService mirrors;
+    private final NodeReports nodes;
+
+    Promotion(MirrorService mirrors, NodeReports nodes) {
+        this.mirrors = mirrors;
+        this.nodes = nodes;
+        nodes.register(VERIFY, request -> verifyOnThisNode(request, false));
+        nodes.register(VERIFY_CUT_OVER, request -> verifyOnThisNode(request, true));
+    }
+
+    private Future<Report> verifyOnThisNode(ApiRequest request, boolean cutOver) {
+        return mirrors.verifier().verifyOnThisNode(request.pathParameter("link"), scope(request.json(), cutOver));
+    }
+
+    private static VerifyScope scope(JsonFields body, boolean cutOver) {
+        List<String> names = body.texts("topics");
+        try {
+            return new VerifyScope(
+                    names.isEmpty() ? NameFilter.ALL : new NameFilter(names, List.of()),
+                    Check.toSkip(body.texts("skip_checks")),
+                    cutOver,
+                    cutOver ? body.number("quiet_ms", 0, MAX_QUIET_MS) : Optional.empty());
+        } catch (IllegalArgumentException invalid) {
+            throw new RequestRefused(ProblemCode.UNPROCESSABLE, String.valueOf(invalid.getMessage()));
+        }
+    }
+
+    /** The body {@code {"topics": ["orders"], "skip_checks": ["acls"]}}. */
+    Future<ApiReply> verify(String link, ApiRequest request) {
+        JsonFields body = request.json();
+        VerifyScope scope = scope(body, false);
+        body.end();
+        return mirrors.verifier()
+                .verify(link, scope, () -> nodes.run(VERIFY, request))
+                .map(report -> ApiReply.json(NodeReports.json(report)
+                        .put("verified", report.differences().isEmpty())));
+    }
+
+    /** The body {@code {"topics": ["orders"], "now": true}}. With {@code now} it is a failover, which does not contact the source. */
+    Future<ApiReply> promote(MirrorLink link, ApiRequest request) {
+        JsonFields body = request.json();
+        VerifyScope scope = scope(body, true);
+        boolean now = body.flag("now").orElse(false);
+        body.end();
+        if (request.querySwitch("dry_run")) {
+            return compare(link.name(), scope)
+                    .map(found -> ApiReply.json(new JsonObject().put("missing", byTopic(found.missing()))));
+        }
+        if (now) {
+            return mirrors.promote(link.name(), scope.topics()::takes)
+                    .map(outcome -> ApiReply.json(reply(Problems.valueOf(outcome), Map.of())));
+        }
+        if (link.options().paused()) {
+            throw new RequestRefused(
+                    ProblemCode.UNPROCESSABLE,
+                    "The link '%s' is paused. Resume it first: millrace mirror resume %s"
+                            .formatted(link.name(), link.name()));
+        }
+        return cutOver(link.name(), scope, request);
+    }
+
+    /** The end offsets of the source must be the same before and after the verification. */
+    private Future<ApiReply> cutOver(String link, VerifyScope scope, ApiRequest request) {
+        return compare(link, scope).compose(first -> {
+            refuseWhileMissing(first);
+            return mirrors.verifier()
+                    .verify(link, scope, () -> nodes.run(VERIFY_CUT_OVER, request))
+                    .compose(report -> MirrorResource.answer(
+                                    () -> mirrors.comparisons().compareLater(link, scope.topics()))
+                            .compose(last -> {
+                                refuseWhileMissing(last);
+                                refuseWhileWritten(last.writtenSince(first));
+                                NodeReports.requireClean(report, ProblemCode.ILLEGAL_STATE, "");
+                                if (!last.topics().equals(first.topics())) {
+                                    throw new RequestRefused(
+                                            ProblemCode.ILLEGAL_STATE,
+                                            "The set of mirrored topics changed during the verification. Try again.");
+                                }
+                                return mirrors.promote(link, last.topics()::contains)
+                                        .compose(outcome -> promoted(link, Problems.valueOf(outcome), last, report));
+                            }));
+        });
+    }
+
+    /** The topics are writable whatever the source does now, so a failure to check it again is part of the response. */
+    private Future<ApiReply> promoted(String link, List<String> topics, Comparison last, Report report) {
+        Future<Map<TopicPartition, Long>> late = mirrors.comparisons().writtenSince(link, last);
+        Future<Integer> groups = mirrors.comparisons().groups(link);
+        return Future.join(late, groups).transform(all -> {
+            JsonObject reply = reply(topics, late.succeeded() ? late.result() : Map.of())
+                    .put("verified", late.succeeded() && late.result().isEmpty())
+                    .put("verification", NodeReports.json(report));
+            return Future.succeededFuture(
+                    ApiReply.json(groups.succeeded() ? reply.put("groups", groups.result()) : reply));
+        });
+    }
+
+    /** What became writable, and how many records were written at the source in the same moment, by topic. */
+    private static JsonObject reply(List<String> promoted, Map<TopicPartition, Long> late) {
+        return new JsonObject().put("promoted", new JsonArray(promoted)).put("late", byTopic(late));
+    }
+
+    private static void refuseWhileMissing(Comparison comparison) {
+        if (!comparison.remade().isEmpty()) {
+            throw new RequestRefused(
+                    ProblemCode.ILLEGAL_STATE,
+                    "Deleted at the other cluster and made anew: %s. What is here are records of the old ones: delete them here to have the new ones copied, or promote with what there is now."
+                            .formatted(String.join(", ", comparison.remade())));
+        }
+        JsonObject missing = byTopic(comparison.missing());
+        if (!missing.isEmpty()) {
+            throw new RequestRefused(
+                    ProblemCode.ILLEGAL_STATE,
+                    "%d records are not here yet, of %s: wait until they are, or promote with what there is now."
+                            .formatted(
+                                    comparison.missing().values().stream()
+                                            .mapToLong(Long::longValue)
+                                            .sum(),
+                                    some(missing.fieldNames())));
+        }
+    }
+
+    /** What is written there from now on would be there alone, even if everything is here in this moment. */
+    private static void refuseWhileWritten(Map<TopicPartition, Long> written) {
+        JsonObject topics = byTopic(written);
+        if (!topics.isEmpty()) {
+            throw new RequestRefused(
+                    ProblemCode.ILLEGAL_STATE,
+                    "Producers still write to the other cluster, to %s: stop them first, or promote with what there is now."
+                            .formatted(String.join(", ", topics.fieldNames())));
+        }
+    }
+
+    private static String some(Set<String> topics) {
+        int more = topics.size() - MAX_NAMED;
+        return topics.stream().limit(MAX_NAMED).collect(Collectors.joining(", "))
+                + (more > 0 ? " and " + more + " more" : "");
+    }
+
+    private static JsonObject byTopic(Map<TopicPartition, Long> records) {
+        Map<String, Long> sums = new TreeMap<>();
+        records.forEach((partition, count) -> sums.merge(partition.topic(), count, Long::sum));
+        JsonObject json = new JsonObject();
+        sums.forEach(json::put);
+        return json;
+    }
+
+    private Future<Comparison> compare(String link, VerifyScope scope) {
+        return MirrorResource.answer(() -> mirrors.comparisons().compare(link, scope.topics()));
+    }
+}

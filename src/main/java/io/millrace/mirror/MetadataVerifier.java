@@ -1,0 +1,209 @@
+package io.millrace.mirror;
+
+import io.millrace.cluster.ClusterImage;
+import io.millrace.cluster.ClusterView;
+import io.millrace.cluster.MirrorLink;
+import io.millrace.cluster.MirrorTopic;
+import io.millrace.cluster.TopicRegistration;
+import io.millrace.cluster.controller.MirrorSettings;
+import io.millrace.cluster.controller.SourceTopic;
+import io.millrace.mirror.MirrorSource.FoundTopic;
+import io.millrace.mirror.compare.Difference;
+import io.millrace.mirror.compare.Difference.Check;
+import io.millrace.security.access.AccessRule;
+import io.millrace.security.access.AccessRules;
+import io.millrace.security.access.RoleMember;
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Compares topics, partition counts, configs and ACLs with a source. Thread-safe because it has no state. */
+final class MetadataVerifier {
+    private final ClusterView cluster;
+    private final MirrorSettings settings;
+
+    MetadataVerifier(ClusterView cluster, MirrorSettings settings) {
+        this.cluster = cluster;
+        this.settings = settings;
+    }
+
+    Future<List<Difference>> verify(MirrorLink link, MirrorSource source, VerifyScope scope) {
+        // After the cut-over both clusters manage their groups and ACLs on their own.
+        boolean cutOver = scope.mirrored(cluster.image(), link.name()).isEmpty()
+                && !LeftBehindWatch.promoted(cluster.image(), link.name()).isEmpty();
+        return MirrorVerifier.all(List.of(
+                MirrorVerifier.orUnknown(Check.TOPICS, topics(link, source, scope)),
+                scope.includes(Check.CONFIGS) && !cutOver
+                        ? MirrorVerifier.orUnknown(Check.CONFIGS, groupConfigs(link, source))
+                        : MirrorVerifier.none(),
+                scope.includes(Check.ACLS) && !cutOver ? acls(link, source) : MirrorVerifier.none()));
+    }
+
+    private Future<List<Difference>> topics(MirrorLink link, MirrorSource source, VerifyScope scope) {
+        Set<String> mirrored = scope.mirrored(cluster.image(), link.name()).stream()
+                .map(TopicRegistration::name)
+                .collect(Collectors.toSet());
+        return source.topics(name -> mirrored.contains(name)
+                        || (link.topics().takes(name) && scope.topics().takes(name)))
+                .compose(found -> {
+                    List<Difference> differences = new ArrayList<>();
+                    ClusterImage image = cluster.image();
+                    found.forEach(topic -> compare(image, link, topic, differences));
+                    Set<String> listed = found.stream().map(FoundTopic::name).collect(Collectors.toSet());
+                    List<String> unlisted = mirrored.stream()
+                            .filter(name -> !listed.contains(name))
+                            .toList();
+                    return source.absent(unlisted).map(deleted -> {
+                        unlisted.forEach(
+                                name -> differences.add(
+                                        deleted.contains(name)
+                                                ? Difference.warning(
+                                                        Check.TOPICS,
+                                                        name
+                                                                + " was deleted at the source. It keeps its records here until you delete it.")
+                                                : Difference.unknown(
+                                                        Check.RECORDS,
+                                                        name
+                                                                + " is no longer listed at the source. The user of the link needs DESCRIBE and READ on it.")));
+                        return differences;
+                    });
+                });
+    }
+
+    private void compare(ClusterImage image, MirrorLink link, FoundTopic there, List<Difference> differences) {
+        String name = there.name();
+        String leaveOut =
+                " To continue without it: millrace mirror update %s --without-topics %s".formatted(link.name(), name);
+        TopicRegistration here = image.topicsByName().get(name);
+        MirrorTopic state = here == null ? null : image.mirrors().topics().get(here.id());
+        boolean ofLink = state != null && state.link().equals(link.name());
+        if (ofLink && !Objects.requireNonNull(state).follows()) {
+            return; // Promoted: only records that were left behind matter.
+        }
+        if (here == null) {
+            differences.add(
+                    Difference.different(Check.TOPICS, name + " exists at the source and not here." + leaveOut));
+        } else if (!ofLink) {
+            differences.add(Difference.different(
+                    Check.TOPICS,
+                    name + " exists here, but it is not a mirror of the topic at the source." + leaveOut));
+        } else if (!here.id().equals(there.id())) {
+            differences.add(Difference.different(
+                    Check.RECORDS,
+                    name + " was deleted and recreated at the source. Delete it here to mirror the new topic."));
+        } else {
+            if (here.partitions().size() != there.partitions()) {
+                differences.add(Difference.different(
+                        Check.RECORDS,
+                        "%s has %d partitions here and %d at the source."
+                                .formatted(name, here.partitions().size(), there.partitions())));
+            }
+            compareConfigs(image, here, there, differences);
+        }
+    }
+
+    private void compareConfigs(
+            ClusterImage image, TopicRegistration here, FoundTopic there, List<Difference> differences) {
+        if (there.settings().isEmpty()) {
+            differences.add(Difference.unknown(Check.CONFIGS, TopicUpkeep.unseenSettings(there.name())));
+            return;
+        }
+        SourceTopic topic = TopicUpkeep.sourceTopic(there, Set.of());
+        settings.differences(image, here, topic)
+                .forEach(config -> differences.add(
+                        Difference.different(Check.CONFIGS, "Topic " + there.name() + ": " + config + ".")));
+        settings.unsupported(image, topic, there.explicit())
+                .forEach(config ->
+                        differences.add(Difference.warning(Check.CONFIGS, notMirrored("Topic", there.name(), config))));
+    }
+
+    static String notMirrored(String kind, String name, String config) {
+        return "%s %s: %s is not mirrored.".formatted(kind, name, config);
+    }
+
+    private Future<List<Difference>> groupConfigs(MirrorLink link, MirrorSource source) {
+        return source.groupConfigs(link.groups()::takes).map(configs -> {
+            ClusterImage image = cluster.image();
+            List<Difference> differences = new ArrayList<>();
+            configs.failed()
+                    .forEach((group, error) ->
+                            differences.add(Difference.unknown(Check.CONFIGS, unreadable(group, error))));
+            configs.found().forEach((group, there) -> {
+                Map<String, String> here = image.dynamicConfigs().groups().getOrDefault(group, Map.of());
+                Map<String, String> unsupported = settings.unsupportedOfGroup(image, there);
+                Stream.concat(here.keySet().stream(), there.keySet().stream())
+                        .distinct()
+                        .filter(key -> !Objects.equals(here.get(key), there.get(key)))
+                        .forEach(key -> {
+                            String both = "Group %s: %s is %s here and %s at the source."
+                                    .formatted(
+                                            group,
+                                            key,
+                                            here.getOrDefault(key, "not set"),
+                                            there.getOrDefault(key, "not set"));
+                            differences.add(
+                                    there.containsKey(key) && !unsupported.containsKey(key)
+                                            ? Difference.different(Check.CONFIGS, both)
+                                            : Difference.warning(
+                                                    Check.CONFIGS,
+                                                    (both + " " + unsupported.getOrDefault(key, "")).strip()));
+                        });
+            });
+            return differences;
+        });
+    }
+
+    static String unreadable(String group, String error) {
+        return "The configs of group " + group + " could not be read. " + error;
+    }
+
+    /** A link that does not mirror ACLs needs no permission for them, and its user chose to manage them: differences are warnings. */
+    private Future<List<Difference>> acls(MirrorLink link, MirrorSource source) {
+        boolean synced = link.options().syncsAcls();
+        Future<List<Difference>> compared = source.rules().map(found -> {
+            Set<AccessRule> there = Set.copyOf(found);
+            AccessRules rules = cluster.image().security().rules();
+            Set<AccessRule> here = new HashSet<>(rules.all());
+            rules.roles()
+                    .members()
+                    .forEach((role, members) ->
+                            members.forEach(member -> here.add(new RoleMember(role, member).asRule())));
+            List<AccessRule> missing =
+                    there.stream().filter(acl -> !here.contains(acl)).toList();
+            if (!synced) {
+                return missing.isEmpty()
+                        ? List.of()
+                        : List.of(Difference.warning(
+                                Check.ACLS,
+                                "%d ACLs of the source do not exist here. To mirror them: millrace mirror update %s --with-rules"
+                                        .formatted(missing.size(), link.name())));
+            }
+            List<Difference> differences = new ArrayList<>();
+            missing.forEach(acl -> differences.add(
+                    Difference.different(Check.ACLS, "An ACL of the source does not exist here: " + acl + ".")));
+            here.stream()
+                    .filter(acl -> !there.contains(acl))
+                    .forEach(acl -> differences.add(
+                            link.options().sourceAcls().contains(acl)
+                                    ? Difference.different(
+                                            Check.ACLS,
+                                            "An ACL that was revoked at the source still exists here: " + acl + ".")
+                                    : Difference.warning(Check.ACLS, "An ACL exists only here: " + acl + ".")));
+            return differences;
+        });
+        return synced
+                ? MirrorVerifier.orUnknown(Check.ACLS, compared)
+                : compared.otherwise(failure -> source.hasNoAuthorizer(failure)
+                        ? List.of()
+                        : List.of(Difference.warning(
+                                Check.ACLS,
+                                "ACLs are not mirrored and could not be compared. "
+                                        + SourceTrouble.messageOf(failure))));
+    }
+}

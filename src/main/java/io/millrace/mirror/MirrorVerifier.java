@@ -1,0 +1,193 @@
+package io.millrace.mirror;
+
+import io.millrace.cluster.ClusterImage;
+import io.millrace.cluster.ClusterView;
+import io.millrace.cluster.InternalTopics;
+import io.millrace.cluster.TopicRegistration;
+import io.millrace.mirror.OpenLinks.OpenLink;
+import io.millrace.mirror.compare.Difference;
+import io.millrace.mirror.compare.Difference.Check;
+import io.millrace.partition.HostedPartition;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.internal.ContextInternal;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Compares this cluster with the source of a link. Each node compares the partitions that it leads and the groups that it coordinates; the
+ * node that got the request compares the metadata, and checks that the nodes together covered everything. Whatever could not be compared is
+ * reported as unknown. Thread-safe because the work of a node runs on one context; futures complete on the caller's context.
+ */
+public final class MirrorVerifier {
+    /** Differences in one report. */
+    private static final int MAX_LISTED = 100;
+
+    private final Vertx vertx;
+    private final Context context;
+    private final ClusterView cluster;
+    private final OpenLinks open;
+    private final LinkRounds rounds;
+    private final LedPartitions led;
+    private final LocalGroups groups;
+    private final RecordVerifier records;
+    private final OffsetVerifier offsets;
+    private final MetadataVerifier metadata;
+
+    /**
+     * What was compared, and the result. Immutable.
+     *
+     * @param offsetsPartitions partitions of the offsets topic whose groups were compared
+     * @param differences the most important ones first
+     * @param omitted how many more differences there are
+     */
+    public record Report(int partitions, int offsetsPartitions, List<Difference> differences, int omitted) {
+        public static final Report EMPTY = new Report(0, 0, List.of(), 0);
+
+        static Report of(int partitions, int offsetsPartitions, List<Difference> all) {
+            return EMPTY.plus(new Report(partitions, offsetsPartitions, all, 0));
+        }
+
+        public Report plus(Report other) {
+            List<Difference> all = Stream.concat(differences.stream(), other.differences.stream())
+                    .distinct()
+                    .sorted(Comparator.comparing(Difference::severity)
+                            .thenComparing(Difference::check)
+                            .thenComparing(Difference::message))
+                    .toList();
+            int listed = Math.min(MAX_LISTED, all.size());
+            return new Report(
+                    partitions + other.partitions,
+                    offsetsPartitions + other.offsetsPartitions,
+                    all.subList(0, listed),
+                    omitted + other.omitted + all.size() - listed);
+        }
+
+        public Report plus(Difference difference) {
+            return plus(new Report(0, 0, List.of(difference), 0));
+        }
+    }
+
+    MirrorVerifier(
+            MirrorService.Ports ports, OpenLinks open, LinkRounds rounds, LedPartitions led, LocalGroups groups) {
+        this.vertx = ports.vertx();
+        this.context = vertx.getOrCreateContext();
+        this.cluster = ports.cluster();
+        this.open = open;
+        this.rounds = rounds;
+        this.led = led;
+        this.groups = groups;
+        this.records = new RecordVerifier(vertx, led, ports.clock());
+        this.offsets = new OffsetVerifier(groups, rounds.offsets());
+        this.metadata = new MetadataVerifier(cluster, ports.decisions().settings());
+    }
+
+    /**
+     * Verifies a link.
+     *
+     * @param allNodes runs {@link #verifyOnThisNode} on every node, and adds up the reports
+     */
+    public Future<Report> verify(String link, VerifyScope scope, Supplier<Future<Report>> allNodes) {
+        return open.source(link)
+                .compose(source -> source.topics(name -> false)
+                        .compose(reachable -> allNodes.get())
+                        .compose(nodes -> metadata.verify(open.require(link).link(), source, scope)
+                                .map(differences -> covered(
+                                        link, scope, nodes.plus(Report.of(0, 0, included(scope, differences)))))))
+                .otherwise(failure -> Report.EMPTY.plus(Difference.unknown(
+                        Check.RECORDS, "Nothing could be compared. " + SourceTrouble.messageOf(failure))));
+    }
+
+    private Report covered(String link, VerifyScope scope, Report report) {
+        ClusterImage image = cluster.image();
+        List<TopicRegistration> mirrored = scope.mirrored(image, link);
+        int partitions = Stream.concat(mirrored.stream(), scope.promoted(image, link).stream())
+                .mapToInt(topic -> topic.partitions().size())
+                .sum();
+        int offsetsPartitions = image.topic(InternalTopics.CONSUMER_OFFSETS)
+                .map(topic -> topic.partitions().size())
+                .orElse(-1);
+        Report checked = report;
+        if (report.partitions() != partitions) {
+            checked = checked.plus(Difference.unknown(
+                    Check.RECORDS,
+                    "%d of %d partitions were compared. The others are new, or have no leader here."
+                            .formatted(report.partitions(), partitions)));
+        }
+        if (!mirrored.isEmpty() && scope.includes(Check.OFFSETS) && report.offsetsPartitions() != offsetsPartitions) {
+            checked = checked.plus(Difference.unknown(
+                    Check.OFFSETS,
+                    "Not every group has a coordinator here, so not all committed offsets were compared."));
+        }
+        return checked;
+    }
+
+    /** Compares the partitions that this node leads and the groups that it coordinates. */
+    public Future<Report> verifyOnThisNode(String link, VerifyScope scope) {
+        Promise<Report> report = ((ContextInternal) vertx.getOrCreateContext()).promise();
+        context.runOnContext(ignored -> open.source(link)
+                .compose(source -> compare(open.require(link), source, scope))
+                .onComplete(report));
+        return report.future();
+    }
+
+    private Future<Report> compare(OpenLink link, MirrorSource source, VerifyScope scope) {
+        ClusterImage image = cluster.image();
+        String name = link.link().name();
+        records.retain(image.mirrors().links().keySet());
+        List<TopicRegistration> topics = scope.mirrored(image, name);
+        List<HostedPartition> mirrored = led.of(topics);
+        List<HostedPartition> promoted = led.of(scope.promoted(image, name));
+        int offsetsPartitions = groups.ledPartitions();
+        Supplier<Future<Void>> sync = () -> rounds.runNow(name, scope.cutOver());
+        Future<List<Difference>> ofGroups =
+                topics.isEmpty() || !(scope.includes(Check.OFFSETS) || scope.includes(Check.GROUPS))
+                        ? sync.get().map(List.of())
+                        : orUnknown(
+                                scope.includes(Check.OFFSETS) ? Check.OFFSETS : Check.GROUPS,
+                                offsets.verify(link.link(), source, scope, sync));
+        return all(List.of(
+                        ofGroups,
+                        mirrored.isEmpty()
+                                ? none()
+                                : orUnknown(Check.RECORDS, records.verify(link, source, mirrored, scope)),
+                        promoted.isEmpty() ? none() : orUnknown(Check.RECORDS, leftBehind(link, source, scope))))
+                .map(differences ->
+                        Report.of(mirrored.size() + promoted.size(), offsetsPartitions, included(scope, differences)));
+    }
+
+    private Future<List<Difference>> leftBehind(OpenLink link, MirrorSource source, VerifyScope scope) {
+        return rounds.checkLeftBehind(link, source)
+                .map(found -> found.entrySet().stream()
+                        .filter(entry -> scope.topics().takes(entry.getKey().topic()))
+                        .map(entry -> Difference.different(
+                                Check.RECORDS,
+                                LinkHealth.describeLeftBehind(entry.getKey().toString(), entry.getValue())))
+                        .toList());
+    }
+
+    private static List<Difference> included(VerifyScope scope, List<Difference> differences) {
+        return differences.stream()
+                .filter(difference -> scope.includes(difference.check()))
+                .toList();
+    }
+
+    static Future<List<Difference>> none() {
+        return Future.succeededFuture(List.of());
+    }
+
+    static Future<List<Difference>> orUnknown(Check check, Future<List<Difference>> comparison) {
+        return comparison.otherwise(failure -> List.of(Difference.unknown(check, SourceTrouble.messageOf(failure))));
+    }
+
+    static Future<List<Difference>> all(List<Future<List<Difference>>> comparisons) {
+        return Future.all(comparisons)
+                .map(done -> comparisons.stream()
+                        .flatMap(comparison -> comparison.result().stream())
+                        .toList());
+    }
+}

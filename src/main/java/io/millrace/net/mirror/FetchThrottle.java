@@ -1,0 +1,51 @@
+package io.millrace.net.mirror;
+
+import io.millrace.cluster.MirrorOptions;
+
+/**
+ * The pause and the rate limit of a fetch stream. Bytes are counted when they arrive, because a response has at least one whole batch
+ * whatever was requested; the next request waits until they are paid off. Confined to the stream's thread.
+ */
+final class FetchThrottle {
+    private static final int MIN_REQUEST_BYTES = 16 << 10;
+    private static final int REQUESTS_PER_SECOND = 4;
+
+    /** Unused time that can be made up for: it covers the interval at which the stream polls. */
+    private static final long CREDIT_MS = 250;
+
+    private boolean paused;
+    private long maxBytesPerSecond = MirrorOptions.UNTHROTTLED;
+    private double paidUntilMs;
+
+    void set(boolean nowPaused, long bytesPerSecond) {
+        if (bytesPerSecond != maxBytesPerSecond) {
+            paidUntilMs = 0;
+        }
+        paused = nowPaused;
+        maxBytesPerSecond = bytesPerSecond;
+    }
+
+    boolean isPaused() {
+        return paused;
+    }
+
+    boolean isThrottled() {
+        return maxBytesPerSecond != MirrorOptions.UNTHROTTLED;
+    }
+
+    boolean allowsRequest(long nowMs) {
+        return !paused && nowMs >= paidUntilMs;
+    }
+
+    int maxRequestBytes(int wantedBytes) {
+        return isThrottled()
+                ? (int) Math.min(wantedBytes, Math.max(MIN_REQUEST_BYTES, maxBytesPerSecond / REQUESTS_PER_SECOND))
+                : wantedBytes;
+    }
+
+    void received(int sizeBytes, long nowMs) {
+        if (isThrottled()) {
+            paidUntilMs = Math.max(paidUntilMs, (double) (nowMs - CREDIT_MS)) + sizeBytes * 1e3 / maxBytesPerSecond;
+        }
+    }
+}
