@@ -11,6 +11,7 @@ import io.millrace.cluster.MetadataChange.TopicCreated;
 import io.millrace.cluster.MetadataChange.TopicDeleted;
 import io.millrace.cluster.TopicRegistration;
 import io.millrace.cluster.controller.placement.PartitionAdmission;
+import io.millrace.cluster.controller.placement.PartitionFootprint;
 import io.millrace.common.Outcome;
 import io.millrace.common.Refusal.Reason;
 import io.millrace.common.TopicId;
@@ -212,11 +213,15 @@ public final class Controller {
         return new Decision<>(changes, reply);
     }
 
-    private static <T> Decision<List<Outcome<T>>> refuseAll(List<?> commands, long partitions) {
+    private <T> Decision<List<Outcome<T>>> refuseAll(List<?> commands, long partitions) {
         Outcome<T> refused = Outcome.refused(
                 Reason.POLICY_VIOLATION,
-                "%d partitions in one request are too many: at most %d at a time."
-                        .formatted(partitions, MAX_PARTITIONS_PER_COMMAND));
+                "%d partitions in one request are too many: at most %d at a time. A broker holds at most %d replicas in total (%s)."
+                        .formatted(
+                                partitions,
+                                MAX_PARTITIONS_PER_COMMAND,
+                                PartitionFootprint.replicasIn(partitionHeap.limitBytes()),
+                                HeapUse.PARTITIONS.setting()));
         return new Decision<>(
                 List.of(), commands.stream().map(command -> refused).toList());
     }

@@ -43,6 +43,14 @@ class PartitionAdmissionTest {
     }
 
     @Test
+    void namesTheLimitAlsoForARequestThatIsTooLargeByItself() {
+        assertRejected(controller
+                .createTopics(oneBroker, List.of(topic("a", 34_000)), false)
+                .reply()
+                .get(0));
+    }
+
+    @Test
     void rejectsMorePartitions() {
         var decision = controller.addPartitions(
                 create(oneBroker, topic("a", 60)), List.of(new AddPartitions("a", 120, Optional.empty())), false);

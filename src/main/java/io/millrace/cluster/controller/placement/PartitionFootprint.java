@@ -16,6 +16,11 @@ public final class PartitionFootprint {
 
     private PartitionFootprint() {}
 
+    /** How many replicas of one topic fit this much heap. */
+    public static long replicasIn(long bytes) {
+        return bytes / (REPLICA_BYTES + PARTITION_BYTES);
+    }
+
     public static long of(TopicRegistration topic, int nodeId) {
         long bytes = TOPIC_BYTES;
         for (PartitionRegistration partition : topic.partitions()) {
