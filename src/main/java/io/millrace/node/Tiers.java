@@ -40,6 +40,7 @@ final class Tiers {
                         node.clock(),
                         node.random(),
                         node.config().logDirs().get(0).resolve(CACHE),
+                        node.foundation().logs().chunkFiles(),
                         System.getenv()),
                 () -> metadata.config().remoteStore().orElseThrow());
         node.steps().done("the work in the object store", () -> tiering.stop().await());

@@ -3,6 +3,7 @@ package io.millrace.tiering;
 import io.millrace.cluster.TierKey;
 import io.millrace.cluster.TierMark;
 import io.millrace.partition.waiting.BlockingPool;
+import io.millrace.storage.tier.ChunkFiles;
 import io.millrace.storage.tier.DamagedBytesException;
 import io.millrace.storage.tier.StoredChunk;
 import io.millrace.store.Manifest;
@@ -53,6 +54,7 @@ final class ChunkLoads {
     private final StoreTraffic traffic;
     private final ReadCache cache;
     private final BlockingPool files;
+    private final ChunkFiles chunkFiles;
     private final Path directory;
     private final Map<TierKey, OpenList> lists = new ConcurrentHashMap<>();
     private final Map<String, SegmentTail> tails = new ConcurrentHashMap<>();
@@ -83,6 +85,7 @@ final class ChunkLoads {
             StoreTraffic traffic,
             ReadCache cache,
             BlockingPool files,
+            ChunkFiles chunkFiles,
             Path directory,
             Context control) {
         this.turns = new ChunkTurns(control, MOST_UNDER_WAY);
@@ -91,6 +94,7 @@ final class ChunkLoads {
         this.traffic = traffic;
         this.cache = cache;
         this.files = files;
+        this.chunkFiles = chunkFiles;
         this.directory = directory;
     }
 
@@ -257,7 +261,7 @@ final class ChunkLoads {
         if (!ObjectSums.holds(wanted.crc(), bytes, wanted.sizeBytes())) {
             throw new DamagedBytesException("its records are damaged, or others than were written");
         }
-        StoredChunk chunk = StoredChunk.write(file, ByteBuffer.wrap(bytes, 0, wanted.sizeBytes()), "it");
+        StoredChunk chunk = chunkFiles.write(file, ByteBuffer.wrap(bytes, 0, wanted.sizeBytes()), "it");
         cache.add(place, chunk);
         return chunk;
     }

@@ -15,6 +15,7 @@ import io.millrace.metrics.Exposition;
 import io.millrace.partition.HostedPartition;
 import io.millrace.partition.PartitionDirectory;
 import io.millrace.partition.waiting.BlockingPool;
+import io.millrace.storage.tier.ChunkFiles;
 import io.millrace.store.ObjectNames;
 import io.millrace.store.s3.ObjectStore;
 import io.millrace.store.s3.Pace;
@@ -106,6 +107,7 @@ public final class Tiering {
             Clock clock,
             RandomGenerator random,
             Path cacheDirectory,
+            ChunkFiles chunkFiles,
             Map<String, String> environment) {}
 
     /**
@@ -153,7 +155,7 @@ public final class Tiering {
                 HexFormat.of().toHexDigits(ports.random().nextLong()),
                 ports.clock());
         StoreAccess forReads = new StoreAccess(slowDownloads, names, health, trial).firstOver(downloads);
-        ChunkLoads loads = new ChunkLoads(forReads, traffic, cache, files, directory, control);
+        ChunkLoads loads = new ChunkLoads(forReads, traffic, cache, files, ports.chunkFiles(), directory, control);
         this.reads = new TieredReads(loads, new Holes(ports.clock()), ports.vertx(), control, files, ports.clock());
         TierTools tools = new TierTools(
                 ports.nodeId(),

@@ -70,6 +70,18 @@ class OpenFilesTest {
     }
 
     @Test
+    void cacheFilesAreClosedWithoutAnFsync() throws IOException {
+        for (int number = 0; number < 100; number++) {
+            SegmentFile chunk = SegmentFile.ofCache(files, directory.resolve(number + ".chunk"));
+            chunk.create();
+            chunk.write(ByteBuffer.allocate(1));
+        }
+
+        assertThat(files.openCount()).isLessThanOrEqualTo(MAX_OPEN);
+        assertThat(disk.forces).isZero();
+    }
+
+    @Test
     void readersNeverFsync() throws IOException {
         List<SegmentFile> written = write(0, 100);
         int forces = disk.forces;

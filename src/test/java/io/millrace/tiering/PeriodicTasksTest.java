@@ -5,6 +5,9 @@ import io.millrace.cluster.runtime.MetadataCommands;
 import io.millrace.common.SystemClock;
 import io.millrace.config.BrokerConfig;
 import io.millrace.partition.PartitionDirectory;
+import io.millrace.storage.file.FileOpener;
+import io.millrace.storage.file.OpenFiles;
+import io.millrace.storage.tier.ChunkFiles;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.MemoryStore;
 import io.millrace.testkit.StoreServer;
@@ -45,6 +48,7 @@ class PeriodicTasksTest {
                             SystemClock.INSTANCE,
                             new Random(1),
                             cache,
+                            new ChunkFiles(OpenFiles.unlimited(FileOpener.SYSTEM)),
                             Map.of()),
                     config.remoteStore()::orElseThrow);
 

@@ -19,6 +19,9 @@ import io.millrace.service.data.FetchIsolation;
 import io.millrace.service.data.FetchedPartition;
 import io.millrace.service.data.HostedFetchService;
 import io.millrace.service.data.ReplicaSelector;
+import io.millrace.storage.file.FileOpener;
+import io.millrace.storage.file.OpenFiles;
+import io.millrace.storage.tier.ChunkFiles;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.FaultyStore;
 import io.millrace.testkit.MemoryStore;
@@ -112,6 +115,7 @@ class TieringClusterTest {
                         SteadyClock.INSTANCE,
                         new Random(id),
                         directory.resolve("cache-" + id),
+                        new ChunkFiles(new OpenFiles(FileOpener.SYSTEM, 4)),
                         Map.of()),
                 config.with("remote.delete.delay.ms", "100").remoteStore()::orElseThrow);
         tiering.start();

@@ -17,6 +17,9 @@ import io.millrace.service.data.FetchIsolation;
 import io.millrace.service.data.FetchedPartition;
 import io.millrace.service.data.HostedFetchService;
 import io.millrace.service.data.ReplicaSelector;
+import io.millrace.storage.file.FileOpener;
+import io.millrace.storage.file.OpenFiles;
+import io.millrace.storage.tier.ChunkFiles;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.FaultyStore;
 import io.millrace.testkit.ManualClock;
@@ -90,6 +93,7 @@ class UnreadableRecordsTest {
                         clock,
                         new Random(1),
                         cache,
+                        new ChunkFiles(new OpenFiles(FileOpener.SYSTEM, 4)),
                         Map.of()),
                 config.remoteStore()::orElseThrow);
         tiering.start();

@@ -14,6 +14,7 @@ import io.millrace.storage.PartitionLog;
 import io.millrace.storage.file.DeletionQueue;
 import io.millrace.storage.file.FileOpener;
 import io.millrace.storage.file.SpareRoom;
+import io.millrace.storage.tier.ChunkFiles;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.FileStore;
@@ -163,6 +164,11 @@ public final class LogManager implements AutoCloseable {
 
     public Optional<PartitionLog> log(TopicPartition topicPartition) {
         return Optional.ofNullable(logs.get(topicPartition));
+    }
+
+    /** Cache files of tiered storage, which share the limit on open files with the logs. */
+    public ChunkFiles chunkFiles() {
+        return new ChunkFiles(environment.files());
     }
 
     /** Moves between log directories. */

@@ -30,6 +30,7 @@ public final class CachedFile {
     };
 
     private final OpenFiles files;
+    private final boolean durable;
 
     /** Serializes fsyncs, because the kernel reports an error to only one of them. Taken before the lock of this object. */
     private final Object syncLock = new Object();
@@ -47,7 +48,9 @@ public final class CachedFile {
     private boolean recentlyUsed;
     private boolean detached;
 
-    public CachedFile(OpenFiles files, Path path) {
+    /** @param durable false for a cache file that is never fsynced, and so may be closed at any time */
+    public CachedFile(OpenFiles files, Path path, boolean durable) {
+        this.durable = durable;
         this.files = files;
         this.path = path;
     }
@@ -120,7 +123,7 @@ public final class CachedFile {
         synchronized (this) {
             pins--;
             writes++;
-            if (unsynced) {
+            if (unsynced || !durable) {
                 return;
             }
             setUnsynced(true);

@@ -33,13 +33,22 @@ public final class SegmentFile {
     private @Nullable PreparedSpace space;
 
     public SegmentFile(OpenFiles files, Path path, int sizeBytes) {
-        this.file = new CachedFile(files, path);
+        this(new CachedFile(files, path, true), sizeBytes);
+    }
+
+    private SegmentFile(CachedFile file, int sizeBytes) {
+        this.file = file;
         this.sizeBytes = sizeBytes;
     }
 
     /** A file that stays open from its first use until it is released. */
     public SegmentFile(FileOpener opener, Path path, int sizeBytes) {
         this(OpenFiles.unlimited(opener), path, sizeBytes);
+    }
+
+    /** An empty file for a cached copy of records, which is never fsynced. */
+    public static SegmentFile ofCache(OpenFiles files, Path path) {
+        return new SegmentFile(new CachedFile(files, path, false), 0);
     }
 
     /** How this file and those beside it are opened. */
@@ -96,7 +105,7 @@ public final class SegmentFile {
     }
 
     /** Gives up the file's name before it is deleted or reused. Readers that hold a reference can continue. Owner. */
-    void detach() {
+    public void detach() {
         closeSpace();
         file.detach(references.get() > 1);
     }

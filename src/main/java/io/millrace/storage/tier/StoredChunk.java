@@ -6,7 +6,7 @@ import io.millrace.record.CorruptRecordException;
 import io.millrace.record.RecordBatch;
 import io.millrace.record.RecordReader;
 import io.millrace.record.RecordSlice;
-import io.millrace.storage.file.FileOpener;
+import io.millrace.storage.file.OpenFiles;
 import io.millrace.storage.segment.FileSlice;
 import io.millrace.storage.segment.SegmentFile;
 import java.io.IOException;
@@ -45,7 +45,7 @@ public final class StoredChunk {
      * @throws DamagedBytesException the bytes are no whole batches as they were written
      * @throws IOException the disk does not take them
      */
-    public static StoredChunk write(Path path, ByteBuffer bytes, String what) throws IOException {
+    static StoredChunk write(OpenFiles files, Path path, ByteBuffer bytes, String what) throws IOException {
         long[][] last = {new long[64]};
         int[][] at = {new int[64]};
         int[] count = new int[1];
@@ -61,7 +61,7 @@ public final class StoredChunk {
             courtesy.after(inside.remaining());
         });
         at[0][count[0]] = end;
-        SegmentFile file = new SegmentFile(FileOpener.SYSTEM, path, 0);
+        SegmentFile file = SegmentFile.ofCache(files, path);
         file.create();
         for (int from = 0; from < end; from += PIECE_BYTES) {
             int piece = Math.min(PIECE_BYTES, end - from);
@@ -172,6 +172,7 @@ public final class StoredChunk {
 
     /** Deletes the file; whoever reads it keeps it until the end. */
     public void delete() throws IOException {
+        file.detach();
         Files.deleteIfExists(file.path());
         file.release();
     }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.millrace.record.RecordBatchBuilder;
 import io.millrace.record.RecordSlice;
+import io.millrace.storage.file.FileOpener;
+import io.millrace.storage.file.OpenFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -30,7 +32,8 @@ class StoredChunkTest {
     void hasWhatItWasGivenHoweverManyPiecesThatTakes(@TempDir Path home) throws IOException {
         ByteBuffer given = batches(5);
 
-        StoredChunk chunk = StoredChunk.write(home.resolve("1.chunk"), given, "given");
+        StoredChunk chunk =
+                StoredChunk.write(OpenFiles.unlimited(FileOpener.SYSTEM), home.resolve("1.chunk"), given, "given");
 
         assertThat(chunk.endOffset()).isEqualTo(5);
         try (RecordSlice all = chunk.read(0, Integer.MAX_VALUE, true).orElseThrow();
@@ -49,7 +52,8 @@ class StoredChunkTest {
         ByteBuffer given = batches(2);
         given.limit(given.limit() - 1);
 
-        assertThatThrownBy(() -> StoredChunk.write(home.resolve("1.chunk"), given, "given"))
+        assertThatThrownBy(() -> StoredChunk.write(
+                        OpenFiles.unlimited(FileOpener.SYSTEM), home.resolve("1.chunk"), given, "given"))
                 .hasMessageContaining("no whole batch at byte");
         assertThat(home).isEmptyDirectory();
     }

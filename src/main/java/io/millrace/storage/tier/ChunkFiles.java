@@ -1,0 +1,20 @@
+package io.millrace.storage.tier;
+
+import io.millrace.storage.file.OpenFiles;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+
+/** Creates the cache files of tiered storage within the broker's limit on open files. Thread-safe. */
+public final class ChunkFiles {
+    private final OpenFiles files;
+
+    public ChunkFiles(OpenFiles files) {
+        this.files = files;
+    }
+
+    /** See {@link StoredChunk#write}. */
+    public StoredChunk write(Path path, ByteBuffer bytes, String what) throws IOException {
+        return StoredChunk.write(files, path, bytes, what);
+    }
+}
