@@ -64,12 +64,23 @@ public final class HttpMemory {
 
     private boolean takeOutput(long bytes, long limitBytes) {
         long earlierBytes = outputBytes.getAndAdd(bytes);
-        if (earlierBytes > limitBytes / 4 && earlierBytes + bytes > limitBytes) {
+        if (!fitsOutput(earlierBytes, bytes, limitBytes)) {
             outputBytes.addAndGet(-bytes);
             return false;
         }
         hold(bytes);
         return true;
+    }
+
+    private static boolean fitsOutput(long earlierBytes, long bytes, long limitBytes) {
+        return earlierBytes <= limitBytes / 4 || earlierBytes + bytes <= limitBytes;
+    }
+
+    /** The error for a response that {@link #takeForResponse} has no memory for. */
+    public static Problem unreadResponses() {
+        return new Problem(
+                ProblemCode.OUT_OF_MEMORY,
+                "Responses that clients have not read yet hold a third of http.max.buffered.bytes. Try again shortly.");
     }
 
     public void giveBackOutput(long bytes) {
@@ -96,6 +107,9 @@ public final class HttpMemory {
      * @throws RequestRefused when there is no room
      */
     public <T> Future<T> during(long bytes, Supplier<Future<T>> work) {
+        if (bytes > 2 * SMALL_BYTES && !fitsOutput(outputBytes.get(), bytes, maxBytes / RESPONSES_DIVISOR)) {
+            throw new RequestRefused(unreadResponses()); // Before the work is done for a response that cannot be sent.
+        }
         requireTaken(bytes);
         return Future.succeededFuture().compose(taken -> work.get()).onComplete(done -> giveBack(bytes));
     }

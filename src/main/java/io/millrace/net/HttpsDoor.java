@@ -13,6 +13,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.WriteBufferWaterMark;
+import io.netty.channel.epoll.EpollChannelOption;
 import io.netty.channel.socket.DuplexChannel;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
@@ -43,6 +44,9 @@ public final class HttpsDoor extends ChannelInboundHandlerAdapter {
 
     /** What a connection may queue before {@link HttpOutputGuard} counts it. */
     private static final WriteBufferWaterMark WRITE_BUFFER = new WriteBufferWaterMark(4 << 10, 16 << 10);
+
+    /** Without it, Linux takes megabytes for each client that does not read. Sockets other than epoll's ignore it. */
+    private static final long MAX_UNSENT_IN_KERNEL_BYTES = 128 << 10;
 
     private boolean refused;
 
@@ -130,6 +134,7 @@ public final class HttpsDoor extends ChannelInboundHandlerAdapter {
         @Override
         protected void initChannel(Channel channel) {
             channel.config().setWriteBufferWaterMark(WRITE_BUFFER);
+            channel.config().setOption(EpollChannelOption.TCP_NOTSENT_LOWAT, MAX_UNSENT_IN_KERNEL_BYTES);
             channel.closeFuture().addListener(closed -> capacity.leave(kind));
         }
     }

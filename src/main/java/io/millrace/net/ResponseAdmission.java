@@ -12,6 +12,7 @@ import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.ShareFetchRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.requests.MetadataRequest;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -101,6 +102,10 @@ final class ResponseAdmission {
     }
 
     private boolean mayBeginQuery(Exchange exchange) {
+        if (current == null && asksForAllTopics(exchange) && memory.allTopicsBytes() > MemoryLanes.SMALL_BYTES) {
+            neededBytes =
+                    memory.allTopicsBytes(); // The usual large query need not be built to learn that it must wait.
+        }
         current = exchange;
         return (neededBytes == 0 || reservation.reserve(memory.encoded(), neededBytes))
                 && (!ASYNC_QUERIES.contains(exchange.request().key()) || queryTurn.reserve(memory.queries(), 1));
@@ -128,6 +133,10 @@ final class ResponseAdmission {
             fetch.setMaxBytes(Math.min(fetch.maxBytes(), maxBytes))
                     .setMaxWaitMs(Math.min(fetch.maxWaitMs(), MAX_WAIT_MS_WHEN_LOW));
         }
+    }
+
+    private static boolean asksForAllTopics(Exchange exchange) {
+        return exchange.request().body() instanceof MetadataRequest metadata && metadata.isAllTopics();
     }
 
     private static boolean isQuery(ApiKeys key) {
@@ -166,6 +175,9 @@ final class ResponseAdmission {
     /** Whether an encoded response may be sent. If not, the caller drops it and repeats the request. */
     @SuppressWarnings("ReferenceEquality")
     boolean maySend(Exchange exchange, long memoryBytes) {
+        if (asksForAllTopics(exchange)) {
+            memory.setAllTopicsBytes(memoryBytes);
+        }
         if (current != exchange || !isQuery(exchange.request().key()) || isFree(memoryBytes)) {
             return true;
         }

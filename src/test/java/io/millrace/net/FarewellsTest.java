@@ -4,11 +4,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class FarewellsTest {
     private final List<String> said = new ArrayList<>();
     private final Farewells farewells = new Farewells();
+
+    @Test
+    void runsTheOldestActionEarlyWhenThereAreTooMany() {
+        Farewells limited = new Farewells();
+        List<Integer> ran = new ArrayList<>();
+
+        IntStream.rangeClosed(0, Farewells.MAX_ACTIONS).forEach(key -> limited.add(key, () -> ran.add(key)));
+
+        assertThat(ran).containsExactly(0);
+    }
 
     @Test
     void saysTheLatestForEachThingOnce() {

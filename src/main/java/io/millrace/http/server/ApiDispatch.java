@@ -226,9 +226,7 @@ final class ApiDispatch {
                     .onComplete(written -> memory.giveBackOutput(sizeBytes))
                     .map(reply.status());
         }
-        Problem full = new Problem(
-                ProblemCode.OUT_OF_MEMORY,
-                "Responses that clients have not read yet hold a third of http.max.buffered.bytes. Try again shortly.");
+        Problem full = HttpMemory.unreadResponses();
         return writeCounted(response, full.toReply(dialect)).map(full.code().status());
     }
 

@@ -35,7 +35,7 @@ import java.util.stream.Collectors;
  * <p>Owned by the event loop of its connection. Bounded: nothing is read while the client is behind, nor without room in memory.
  */
 final class TopicStream {
-    private static final int READ_BYTES = 256 << 10;
+    private static final int READ_BYTES = 128 << 10;
     /** Decompressed and with their IDs, the events of one read can be a thousand times its size. */
     private static final int MAX_BACKLOG_BYTES = 1 << 20;
 
@@ -54,6 +54,7 @@ final class TopicStream {
     private final Map<Integer, Long> positions = new LinkedHashMap<>();
     private final Backlog backlog;
     private final HttpMemory memory;
+    private final CatchUpQueue catchUp;
 
     /** Completes when the socket has taken the last event. */
     private Future<Void> written = Future.succeededFuture();
@@ -81,6 +82,7 @@ final class TopicStream {
         this.records = records;
         this.backlog = new Backlog(memory);
         this.memory = memory;
+        this.catchUp = CatchUpQueue.current(vertx);
         this.vertx = vertx;
         this.topic = topic;
         this.reads = reads;
@@ -128,7 +130,15 @@ final class TopicStream {
                 .collect(Collectors.toCollection(ArrayList::new));
         Collections.rotate(wanted, -firstRead);
         FetchCommand command = new FetchCommand(FetchIsolation.HIGH_WATERMARK, 1, readBytes, WAIT_MS, wanted);
-        reads.await(command).onSuccess(bytes -> read(command, bytes)).onFailure(failure -> failUnexpectedly());
+        reads.await(command).onSuccess(bytes -> schedule(command, bytes)).onFailure(failure -> failUnexpectedly());
+    }
+
+    private void schedule(FetchCommand command, int foundBytes) {
+        if (foundBytes < Backlog.FREE_BYTES / 2) {
+            read(command, foundBytes);
+        } else {
+            catchUp.add(() -> read(command, foundBytes));
+        }
     }
 
     private void read(FetchCommand command, int foundBytes) {

@@ -22,6 +22,7 @@ public final class ResponseMemory {
     private final MemoryLanes encoded;
     private final MemoryPool queries = new MemoryPool(MAX_CONCURRENT_QUERIES);
     private final AtomicLong chunkBytes = new AtomicLong();
+    private volatile long allTopicsBytes;
 
     /** Starts empty, with the limit {@code queued.max.response.bytes}. */
     public ResponseMemory(long limitBytes) {
@@ -36,6 +37,15 @@ public final class ResponseMemory {
     /** One unit for each response of unknown size that a coordinator is building on the heap. */
     public MemoryPool queries() {
         return queries;
+    }
+
+    /** The size of the last Metadata response for all topics; 0 before the first. */
+    public long allTopicsBytes() {
+        return allTopicsBytes;
+    }
+
+    public void setAllTopicsBytes(long bytes) {
+        allTopicsBytes = bytes;
     }
 
     /** Whether responses must be kept small, and a client must read one before it gets the next. */

@@ -1,0 +1,51 @@
+package io.millrace.http.stream;
+
+import io.vertx.core.Context;
+import io.vertx.core.Vertx;
+import java.util.ArrayDeque;
+import java.util.Queue;
+
+/**
+ * Lets the lagging streams of one event loop read one at a time, with a poll of the sockets in between. Turning a large read into
+ * events takes milliseconds, and a thousand streams would otherwise keep the loop from all other clients. Confined to that loop;
+ * each stream is queued at most once.
+ */
+final class CatchUpQueue {
+    private static final long PAUSE_MS = 1;
+
+    private final Vertx vertx;
+    private final Queue<Runnable> reads = new ArrayDeque<>();
+
+    private CatchUpQueue(Vertx vertx) {
+        this.vertx = vertx;
+    }
+
+    /** The queue of the calling event loop. */
+    static CatchUpQueue current(Vertx vertx) {
+        Context context = vertx.getOrCreateContext();
+        CatchUpQueue queue = context.get(CatchUpQueue.class);
+        if (queue == null) {
+            queue = new CatchUpQueue(vertx);
+            context.put(CatchUpQueue.class, queue);
+        }
+        return queue;
+    }
+
+    void add(Runnable read) {
+        reads.add(read);
+        if (reads.size() == 1) {
+            vertx.setTimer(PAUSE_MS, timer -> runNext());
+        }
+    }
+
+    private void runNext() {
+        try {
+            reads.element().run();
+        } finally {
+            reads.remove();
+            if (!reads.isEmpty()) {
+                vertx.setTimer(PAUSE_MS, timer -> runNext());
+            }
+        }
+    }
+}
