@@ -194,7 +194,8 @@ final class MirrorBackCommand implements Callable<Integer> {
             int records = back.step();
             written += records;
             boolean done = finish && records == 0 && back.missing() == 0 && isQuiet(back, verifier, begun);
-            if (!done && clock.monotonicMs() < nextStatusMs) {
+            boolean onlyWaiting = records == 0 && !waitingFor.isEmpty();
+            if (!done && (onlyWaiting || clock.monotonicMs() < nextStatusMs)) {
                 continue;
             }
             BackTopics.Found found = verifier.topics().find();

@@ -48,10 +48,14 @@ final class TakeOver {
                 done.getJsonArray("promoted").stream().map(String::valueOf).toList();
         if (!promoted.isEmpty()) {
             Verification before = Verification.parse(done.getJsonObject("verification"), skipped);
-            before.require(console, "");
+            before.lines().forEach(console::note);
+            console.note(before.summary());
             if (!skipped.contains(Check.OFFSETS)) {
                 tellOf(done.getInteger("groups"));
             }
+        }
+        if (!done.getBoolean("verified")) {
+            console.note("The source got records during the cut-over, or did not respond. Checking it again.");
         }
         Verification after =
                 Verification.run(links, clock, link, topics, Set.copyOf(Check.skippable()), Verification.SETTLE);

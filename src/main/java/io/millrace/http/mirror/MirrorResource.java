@@ -193,12 +193,12 @@ public final class MirrorResource {
                 .compose(shared -> {
                     NodeReports.requireClean(
                             shared,
-                            ProblemCode.ILLEGAL_STATE,
-                            "Nothing was changed. Leave out a topic whose records differ, or save its records and delete it here.");
+                            "Nothing was changed, because the records before the failover could not be confirmed as equal. Leave out a topic whose records differ, or save its records and delete it here:");
                     return reports.run(REWIND_GROUPS, request);
                 })
                 .map(rewound -> {
-                    NodeReports.requireClean(rewound, ProblemCode.ILLEGAL_STATE, "No topic was changed.");
+                    NodeReports.requireClean(
+                            rewound, "No topic was changed, because not all committed offsets could be replaced:");
                     return null;
                 });
     }

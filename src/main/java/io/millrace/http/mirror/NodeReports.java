@@ -18,6 +18,8 @@ import java.util.stream.Collectors;
 
 /** Runs a step of a verification on every node, and adds up the reports. Thread-safe because it has no state. */
 final class NodeReports {
+    private static final int MAX_NAMED = 5;
+
     private final EveryNode nodes;
 
     NodeReports(EveryNode nodes) {
@@ -74,18 +76,17 @@ final class NodeReports {
     }
 
     /** Rejects the request if the report has a difference or an unknown. */
-    static void requireClean(Report report, ProblemCode code, String advice) {
-        int maxNamed = 5;
+    static void requireClean(Report report, String heading) {
+
         List<Difference> blocking =
                 report.differences().stream().filter(Difference::blocks).toList();
         if (!blocking.isEmpty()) {
             String named = blocking.stream()
-                    .limit(maxNamed)
+                    .limit(MAX_NAMED)
                     .map(difference -> "\n  " + difference)
                     .collect(Collectors.joining());
-            String more = blocking.size() > maxNamed ? "\n  and more" : "";
-            throw new RequestRefused(
-                    code, "Verification failed:" + named + more + (advice.isEmpty() ? "" : "\n" + advice));
+            String more = blocking.size() > MAX_NAMED ? "\n  and more" : "";
+            throw new RequestRefused(ProblemCode.ILLEGAL_STATE, heading + named + more);
         }
     }
 }

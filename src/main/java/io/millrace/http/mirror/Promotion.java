@@ -106,7 +106,7 @@ final class Promotion {
                             .compose(last -> {
                                 refuseWhileMissing(last);
                                 refuseWhileWritten(last.writtenSince(first));
-                                NodeReports.requireClean(report, ProblemCode.ILLEGAL_STATE, "");
+                                NodeReports.requireClean(report, "Not ready for the cut-over:");
                                 if (!last.topics().equals(first.topics())) {
                                     throw new RequestRefused(
                                             ProblemCode.ILLEGAL_STATE,

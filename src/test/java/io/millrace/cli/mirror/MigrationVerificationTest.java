@@ -66,6 +66,8 @@ class MigrationVerificationTest {
             assertThat(config(both.westAdmin, GROUP, "billing", "consumer.session.timeout.ms"))
                     .isEqualTo("50000");
             run(both.west, "mirror pause").succeeds();
+            // This also waits for a sync that began before the pause.
+            both.verify("").fails("warning (configs): Topic orders: leader.replication.throttled.replicas");
 
             configure(both.eastAdmin, TOPIC, "orders", "leader.replication.throttled.replicas", "");
             configure(both.eastAdmin, TOPIC, "orders", "retention.ms", "86400000");
