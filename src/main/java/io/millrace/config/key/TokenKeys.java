@@ -145,7 +145,7 @@ final class TokenKeys {
                         "3600000",
                         atLeast(1_000),
                         "Time after which the issuer's keys are fetched again. A token with a key that is not known has them fetched"
-                                + " at once, every 10 seconds at most."),
+                                + " at once, every 4 seconds at most."),
                 broker(
                         "sasl.oauthbearer.jwks.endpoint.retry.backoff.ms",
                         LONG,
