@@ -12,7 +12,7 @@ public final class PartitionFootprint {
     static final long PARTITION_BYTES = 512;
 
     /** A replica with one segment, on the broker that has it. */
-    static final long REPLICA_BYTES = 13_312;
+    static final long REPLICA_BYTES = 11_264;
 
     private PartitionFootprint() {}
 
