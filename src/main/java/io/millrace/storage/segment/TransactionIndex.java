@@ -1,5 +1,8 @@
 package io.millrace.storage.segment;
 
+import static io.millrace.storage.segment.TransactionIndexFile.ENTRY_BYTES;
+import static io.millrace.storage.segment.TransactionIndexFile.VERSION;
+
 import io.millrace.common.AbortedTransaction;
 import io.millrace.common.Invariants;
 import io.millrace.storage.file.FileOpener;
@@ -14,24 +17,26 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The aborted transactions whose markers are in one segment, in the order of their markers. Entry of 34 bytes: version 2,
  * producer id 8, first offset 8, last offset 8, last stable offset 8. The file exists only when there was one.
  *
- * <p>Changed by the partition's owner; reads are for any thread.
+ * <p>The heap holds the entries that are not fsynced yet and the newest of the others, which consumers at the end of the log need.
+ * Older ones are read from the file. Changed by the partition's owner; reads are for any thread.
  */
 public final class TransactionIndex {
-    private static final int ENTRY_BYTES = 34;
-    private static final short VERSION = 0;
     private static final int FIRST_ROOM = 4;
+    private static final int KEPT_ENTRIES = 64;
 
     private final long baseOffset;
     private volatile Path file;
-    /** Every entry; null until first asked for. */
-    private volatile @Nullable Entries known;
+    /** Null until first asked for. */
+    private final AtomicReference<@Nullable Entries> known = new AtomicReference<>();
 
     private final ForcedContent content = new ForcedContent();
 
@@ -43,59 +48,73 @@ public final class TransactionIndex {
         this.baseOffset = baseOffset;
     }
 
+    /** Entries by their number in the file. */
+    private interface Source {
+        AbortedTransaction at(int index) throws IOException;
+    }
+
     /**
-     * The first {@code count} of an array that has room for more. Immutable below the count: entries are added behind it
-     * before a larger count is published.
+     * The entries from number {@code first} to {@code count}, in an array with spare capacity. Immutable below the count: an entry is
+     * stored before a larger count is published.
      */
-    private static final class Entries {
-        static final Entries NONE = new Entries(new AbortedTransaction[0], 0);
+    private static final class Entries implements Source {
+        static final Entries NONE = new Entries(new AbortedTransaction[0], 0, 0);
 
         private final AbortedTransaction[] array;
+        private final int first;
         private final int count;
 
-        Entries(AbortedTransaction[] array, int count) {
+        Entries(AbortedTransaction[] array, int first, int count) {
             this.array = array;
+            this.first = first;
             this.count = count;
         }
 
-        int count() {
-            return count;
+        /** Copies a range, so that readers of the source are not affected by later appends. */
+        static Entries of(Source source, int first, int count) throws IOException {
+            AbortedTransaction[] array = new AbortedTransaction[count - first];
+            for (int index = first; index < count; index++) {
+                array[index - first] = source.at(index);
+            }
+            return new Entries(array, first, count);
         }
 
-        List<AbortedTransaction> list() {
-            return List.of(Arrays.copyOf(array, count));
+        static Entries newest(Source source, int count) throws IOException {
+            return of(source, Math.max(0, count - KEPT_ENTRIES), count);
         }
 
         Entries with(AbortedTransaction added) {
+            int held = count - first;
             AbortedTransaction[] grown =
-                    count < array.length ? array : Arrays.copyOf(array, Math.max(FIRST_ROOM, 2 * count));
-            grown[count] = added;
-            return new Entries(grown, count + 1);
+                    held < array.length ? array : Arrays.copyOf(array, Math.max(FIRST_ROOM, 2 * held));
+            grown[held] = added;
+            return new Entries(grown, first, count + 1);
         }
 
-        /** In an array of its own: a reader may still look at what is dropped here. */
-        Entries first(int kept) {
-            return new Entries(Arrays.copyOf(array, kept), kept);
+        @Override
+        public AbortedTransaction at(int index) {
+            return array[index - first];
         }
 
-        AbortedTransaction at(int index) {
-            return array[index];
+        /** Whether these include every entry whose marker is at or after an offset. */
+        boolean covers(long offset) {
+            return first == 0 || at(first).lastOffset() < offset;
         }
+    }
 
-        /** How many have their markers below {@code offset}; they are in the order of their markers. */
-        int countEndedBefore(long offset) {
-            int low = 0;
-            int high = count;
-            while (low < high) {
-                int middle = (low + high) >>> 1;
-                if (array[middle].lastOffset() < offset) {
-                    low = middle + 1;
-                } else {
-                    high = middle;
-                }
+    /** The number of the first entry in a range whose marker is at or after an offset; {@code count} if there is none. */
+    private static int firstEndingAt(long offset, Source source, int first, int count) throws IOException {
+        int low = first;
+        int high = count;
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            if (source.at(middle).lastOffset() < offset) {
+                low = middle + 1;
+            } else {
+                high = middle;
             }
-            return low;
         }
+        return low;
     }
 
     /**
@@ -113,7 +132,7 @@ public final class TransactionIndex {
     /** For a segment that has just been made: looks for no file. */
     static TransactionIndex create(Path file, long baseOffset) {
         TransactionIndex index = new TransactionIndex(file, baseOffset);
-        index.known = Entries.NONE;
+        index.known.set(Entries.NONE);
         return index;
     }
 
@@ -126,7 +145,7 @@ public final class TransactionIndex {
         long previous = baseOffset - 1;
         for (int index = 0; bytes.remaining() >= ENTRY_BYTES; index++) {
             short version = bytes.getShort();
-            AbortedTransaction entry = decode(bytes);
+            AbortedTransaction entry = TransactionIndexFile.decode(bytes);
             if (version != VERSION
                     || entry.producerId() < 0
                     || entry.firstOffset() < 0
@@ -139,55 +158,39 @@ public final class TransactionIndex {
         return bytes.hasRemaining() ? Optional.of("ends inside an entry") : Optional.empty();
     }
 
-    private static AbortedTransaction decode(ByteBuffer bytes) {
-        return new AbortedTransaction(bytes.getLong(), bytes.getLong(), bytes.getLong(), bytes.getLong());
-    }
-
-    private static void encode(AbortedTransaction entry, ByteBuffer target) {
-        target.putShort(VERSION)
-                .putLong(entry.producerId())
-                .putLong(entry.firstOffset())
-                .putLong(entry.lastOffset())
-                .putLong(entry.lastStableOffset());
-    }
-
     private Entries entries() throws IOException {
-        Entries now = known;
-        if (now == null) {
-            now = Files.exists(file) ? decodeAll(ByteBuffer.wrap(Files.readAllBytes(file))) : Entries.NONE;
-            known = now;
+        Entries now = known.get();
+        if (now != null) {
+            return now;
         }
-        return now;
-    }
-
-    private static Entries decodeAll(ByteBuffer bytes) {
-        AbortedTransaction[] entries = new AbortedTransaction[bytes.remaining() / ENTRY_BYTES];
-        for (int index = 0; index < entries.length; index++) {
-            bytes.getShort();
-            entries[index] = decode(bytes);
+        Entries loaded = Entries.NONE;
+        if (Files.exists(file)) {
+            try (TransactionIndexFile onDisk = new TransactionIndexFile(file)) {
+                loaded = Entries.newest(onDisk::at, onDisk.count());
+            }
         }
-        return new Entries(entries, entries.length);
+        return Objects.requireNonNullElse(known.compareAndExchange(null, loaded), loaded);
     }
 
     /** Written to the file at once; an entry that could not be written is not there. */
     public void append(AbortedTransaction transaction) throws IOException {
         Entries before = entries();
         Invariants.check(
-                before.count() == 0
+                before.count == 0
                         || transaction.lastOffset()
-                                > before.at(before.count() - 1).lastOffset(),
+                                > before.at(before.count - 1).lastOffset(),
                 "marker %d of an aborted transaction is not above the last one of the segment at %d",
                 transaction.lastOffset(),
                 baseOffset);
         Entries after = before.with(transaction);
-        write(after, before.count());
-        known = after;
+        write(after, before.count);
+        known.set(after);
     }
 
     private void write(Entries entries, int from) throws IOException {
-        ByteBuffer bytes = ByteBuffer.allocate((entries.count() - from) * ENTRY_BYTES);
-        for (int index = from; index < entries.count(); index++) {
-            encode(entries.at(index), bytes);
+        ByteBuffer bytes = ByteBuffer.allocate((entries.count - from) * ENTRY_BYTES);
+        for (int index = from; index < entries.count; index++) {
+            TransactionIndexFile.encode(entries.at(index), bytes);
         }
         bytes.flip();
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
@@ -201,10 +204,25 @@ public final class TransactionIndex {
 
     /** Aborted transactions that overlap {@code fromOffset} (inclusive) to {@code toOffset} (exclusive). Any thread. */
     public Search search(long fromOffset, long toOffset) throws IOException {
-        List<AbortedTransaction> found = new ArrayList<>();
         Entries entries = entries();
-        for (int index = entries.countEndedBefore(fromOffset); index < entries.count(); index++) {
-            AbortedTransaction entry = entries.at(index);
+        if (entries.covers(fromOffset)) {
+            return search(entries, entries.first, entries.count, fromOffset, toOffset);
+        }
+        try (TransactionIndexFile onDisk = new TransactionIndexFile(file)) {
+            return search(
+                    index -> index < entries.first ? onDisk.at(index) : entries.at(index),
+                    0,
+                    entries.count,
+                    fromOffset,
+                    toOffset);
+        }
+    }
+
+    private static Search search(Source source, int first, int count, long fromOffset, long toOffset)
+            throws IOException {
+        List<AbortedTransaction> found = new ArrayList<>();
+        for (int index = firstEndingAt(fromOffset, source, first, count); index < count; index++) {
+            AbortedTransaction entry = source.at(index);
             if (entry.firstOffset() < toOffset) {
                 found.add(entry);
             }
@@ -217,38 +235,74 @@ public final class TransactionIndex {
 
     /** Every entry. Any thread. */
     public List<AbortedTransaction> all() throws IOException {
-        return entries().list();
+        return search(0, Long.MAX_VALUE).transactions();
     }
 
     /** Drops transactions whose markers are at and behind {@code offsetExclusive}. */
     public void truncateTo(long offsetExclusive) throws IOException {
         Entries before = entries();
-        int kept = before.countEndedBefore(offsetExclusive);
-        if (kept < before.count()) {
-            Entries after = before.first(kept);
-            known = after;
-            write(after, kept);
+        if (before.count == 0 || before.at(before.count - 1).lastOffset() < offsetExclusive) {
+            return;
         }
+        Entries after;
+        try (TransactionIndexFile onDisk = new TransactionIndexFile(file)) {
+            Source source = index -> index < before.first ? onDisk.at(index) : before.at(index);
+            int kept = firstEndingAt(offsetExclusive, source, 0, before.count);
+            after = Entries.of(source, Math.max(0, Math.min(before.first, kept - KEPT_ENTRIES)), kept);
+        }
+        known.set(after);
+        write(after, after.count);
     }
 
     /** Drops every entry and the file, to be rebuilt. */
     void clear() throws IOException {
-        known = Entries.NONE;
+        known.set(Entries.NONE);
         Files.deleteIfExists(file);
     }
 
     /** Waits until the entries are on the disk. Any thread. */
     public void force(FileOpener opener) throws IOException {
-        Entries now = known;
-        if (now != null && now.count() > 0 && now != forced) {
+        Entries now = known.get();
+        if (now != null && now.count > 0 && now != forced) {
             content.force(opener, file);
-            forced = now;
+            release(now);
         }
+    }
+
+    /** Takes entries that were fsynced off the heap, also if the owner has appended more in the meantime. */
+    private void release(Entries synced) throws IOException {
+        forced = synced;
+        int first = synced.count - KEPT_ENTRIES;
+        Entries now = known.get();
+        // A truncation in the meantime has replaced the entry objects, and what follows it is not fsynced.
+        if (now != null
+                && first > now.first
+                && now.count >= synced.count
+                && isSameEntry(now, synced, synced.count - 1)) {
+            Entries kept = Entries.of(now, first, now.count);
+            if (known.compareAndSet(now, kept) && now == synced) {
+                forced = kept;
+            }
+        }
+    }
+
+    @SuppressWarnings("ReferenceEquality") // An equal entry that was appended again is not fsynced.
+    private static boolean isSameEntry(Entries one, Entries other, int index) {
+        return one.at(index) == other.at(index);
+    }
+
+    /** The number of entries on the heap. */
+    int heldCount() {
+        Entries now = known.get();
+        return now == null ? 0 : now.count - now.first;
     }
 
     /** Writes the entries again where the disk did not take them. */
     public void restore() {
-        content.restore(() -> write(entries(), 0));
+        content.restore(() -> {
+            Entries entries = entries();
+            write(entries, entries.first);
+        });
     }
 
     public Path file() {

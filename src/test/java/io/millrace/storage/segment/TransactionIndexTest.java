@@ -5,9 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.millrace.common.AbortedTransaction;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,6 +32,42 @@ class TransactionIndexTest {
         assertThat(index.search(0, 100).transactions()).isEmpty();
         assertThat(index.damage()).isEmpty();
         assertThat(file()).doesNotExist();
+    }
+
+    @Test
+    void findsTheSameAsAListWhileItKeepsFewEntriesOnTheHeap() throws IOException {
+        Random random = new Random(43);
+        TransactionIndex index = open();
+        List<AbortedTransaction> expected = new ArrayList<>();
+        long end = 10;
+
+        for (int step = 0; step < 6_000; step++) {
+            int action = random.nextInt(300);
+            if (action == 0) {
+                long truncated = Math.max(10, end - random.nextInt(700));
+                index.truncateTo(truncated);
+                expected.removeIf(entry -> entry.lastOffset() >= truncated);
+                end = truncated;
+            } else if (action == 1) {
+                index = open();
+            } else if (action < 5) {
+                index.force(FileChannel::open);
+                assertThat(index.heldCount()).isLessThanOrEqualTo(64);
+            } else {
+                end += 1 + random.nextInt(5);
+                expected.add(new AbortedTransaction(step, end - random.nextInt(10), end, end - 9));
+                index.append(expected.get(expected.size() - 1));
+            }
+
+            long from = random.nextInt((int) end + 5);
+            long to = from + 1 + random.nextInt(600);
+            assertThat(index.search(from, to).transactions())
+                    .isEqualTo(expected.stream()
+                            .filter(entry -> entry.lastOffset() >= from && entry.firstOffset() < to)
+                            .toList());
+        }
+
+        assertThat(index.all()).hasSizeGreaterThan(500).isEqualTo(expected);
     }
 
     @Test
