@@ -34,6 +34,18 @@ final class Crowds {
         crowds.put("quotas", longForm ? new ManyQuotas(1_000_000, 50_000) : new ManyQuotas(2_000, 2_000));
         crowds.put("group-configs", longForm ? new GroupConfigs(1_000_000, 50_000) : new GroupConfigs(500, 500));
         crowds.put("schemas", longForm ? new ManySchemas(100_000, 25_000) : new ManySchemas(300, 300));
+        crowds.put("large-requests", new LargeRequests(longForm ? 1_000 : 160, 1_000_000));
+        crowds.put("huge-requests", new LargeRequests(longForm ? 64 : 12, 8 << 20));
+        crowds.put("stalled-requests", new StalledRequests(longForm ? 1_000 : 60));
+        crowds.put("slow-tls-consumers", new SlowConsumers(longForm ? 2_000 : 300, true, 1, 1_000_000));
+        if (longForm) {
+            crowds.put("slow-wide-tls-consumers", new SlowConsumers(2_000, true, 50, 1_000_000));
+        }
+        crowds.put("slow-consumers", new SlowConsumers(longForm ? 2_000 : 200, false, longForm ? 1_000 : 100, 10_000));
+        crowds.put("unread-metadata", longForm ? new UnreadMetadata(2_000, 5_000) : new UnreadMetadata(50, 200));
+        crowds.put("connections", longForm ? new ManyConnections(15_000, 10_000) : new ManyConnections(300, 300));
+        crowds.put("slow-http", new SlowHttpClients(longForm ? 2_000 : 24));
+        crowds.put("http-bodies", new LargeHttpBodies(longForm ? 1_000 : 12));
         return crowds;
     }
 }
