@@ -184,8 +184,15 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Requ
             intake.yieldIfSlow();
             admission.yieldIfSlow();
             pauseOrResume();
-            writer.checkProgress().ifPresent(this::reject);
+            writer.checkProgress().ifPresent(this::abort);
         }
+    }
+
+    /** Closes the socket below TLS, which would wait for the client to read its close message. */
+    private void abort(String reason) {
+        log.warn("{}: closing the connection: {}", peer.clientAddress(), reason);
+        closing = true;
+        channel().pipeline().firstContext().close();
     }
 
     private void dispatch(ByteBuf frame) {

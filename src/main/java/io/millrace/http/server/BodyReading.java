@@ -19,6 +19,9 @@ final class BodyReading {
     private static final long PATIENCE_MS = 30_000;
     private static final int MIN_CHUNK_BYTES = 1 << 10;
 
+    /** Until it is answered, a request also holds its parsed body and the record batches made of it. */
+    private static final int DECODED_FACTOR = 2;
+
     private final Vertx vertx;
     private final HttpServerRequest request;
     private final HttpMemory memory;
@@ -29,6 +32,7 @@ final class BodyReading {
     private final List<Buffer> chunks = new ArrayList<>();
 
     private int takenBytes;
+    private long decodedBytes;
 
     BodyReading(Vertx vertx, HttpServerRequest request, HttpMemory memory, int maxBytes) {
         this.vertx = vertx;
@@ -84,6 +88,10 @@ final class BodyReading {
         Buffer body = Buffer.buffer(chunks.stream().mapToInt(Buffer::length).sum());
         chunks.forEach(body::appendBuffer);
         chunks.clear();
+        if (body.length() > HttpMemory.SMALL_BYTES) {
+            decodedBytes = (long) DECODED_FACTOR * body.length();
+            memory.hold(decodedBytes);
+        }
         return body;
     }
 
@@ -94,7 +102,8 @@ final class BodyReading {
 
     /** Gives the memory back. */
     void release() {
-        memory.giveBack(takenBytes);
+        memory.giveBack(takenBytes + decodedBytes);
+        decodedBytes = 0;
         takenBytes = 0;
     }
 }
