@@ -15,6 +15,7 @@ public enum ProblemCode {
     BAD_PARAMETER(40003, "Bad parameter"),
     LOGIN_NEEDED(40101, "Login needed"),
     READ_ONLY(40301, "Read-only"),
+    POLICY_VIOLATION(40301, "Rejected by a limit or policy"),
     CROSS_SITE(40302, "Cross-site request"),
     NOT_ALLOWED(40303, "Not allowed"),
     NOT_PRIVATE(40304, "Connection not private"),

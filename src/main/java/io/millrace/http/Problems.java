@@ -38,7 +38,8 @@ public final class Problems {
             case TOPIC_ALREADY_EXISTS -> ProblemCode.TOPIC_EXISTS;
             case MESSAGE_TOO_LARGE, RECORD_LIST_TOO_LARGE, OFFSET_METADATA_TOO_LARGE -> ProblemCode.RECORD_TOO_LARGE;
             case TOPIC_NOT_ALLOWED -> ProblemCode.NOT_ALLOWED;
-            case POLICY_VIOLATION, TOPIC_DELETION_DISABLED -> ProblemCode.READ_ONLY;
+            case POLICY_VIOLATION -> ProblemCode.POLICY_VIOLATION;
+            case TOPIC_DELETION_DISABLED -> ProblemCode.READ_ONLY;
             case THROTTLED, GROUP_MAX_SIZE_REACHED -> ProblemCode.THROTTLED;
             case TIMED_OUT -> ProblemCode.TIMED_OUT;
             case SHUTTING_DOWN -> ProblemCode.NOT_READY;

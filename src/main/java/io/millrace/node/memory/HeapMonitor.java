@@ -23,6 +23,7 @@ public final class HeapMonitor implements AutoCloseable {
     /** Coordinators load their state after the broker is ready. */
     private static final long LOADING_MS = TimeUnit.MINUTES.toMillis(10);
 
+    private static final long LOG_INTERVAL_MS = TimeUnit.MINUTES.toMillis(1);
     private static final int RESERVE_BYTES = 512 << 10;
 
     private final HeapBudget budget;
@@ -37,6 +38,8 @@ public final class HeapMonitor implements AutoCloseable {
     @SuppressWarnings("UnusedVariable")
     private volatile byte @Nullable [] reserve = new byte[RESERVE_BYTES];
 
+    private Level logged = Level.NORMAL;
+    private long nextLogMs;
     private volatile long recommendedMb;
     private volatile boolean closed;
 
@@ -93,7 +96,9 @@ public final class HeapMonitor implements AutoCloseable {
             return false;
         }
         budget.setHeapLow(level.compareTo(Level.FULL) >= 0);
-        if (level.compareTo(before) > 0) {
+        if (level.compareTo(before) > 0 && (level.compareTo(logged) > 0 || clock.monotonicMs() >= nextLogMs)) {
+            logged = level;
+            nextLogMs = clock.monotonicMs() + LOG_INTERVAL_MS;
             log.warn("The broker is {}.", report.describeHeap());
         }
         report.noteRejections();

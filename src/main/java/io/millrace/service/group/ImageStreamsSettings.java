@@ -1,7 +1,7 @@
 package io.millrace.service.group;
 
 import io.millrace.cluster.ClusterImage;
-import io.millrace.cluster.EffectiveConfigs;
+import io.millrace.cluster.runtime.EffectiveGroupConfigs;
 import io.millrace.cluster.runtime.ImageListener;
 import io.millrace.config.BrokerConfig;
 import io.millrace.config.GroupOverrides;
@@ -9,17 +9,12 @@ import io.millrace.config.StreamsConfig;
 import io.millrace.coordinator.group.shared.StreamsRules;
 import io.millrace.coordinator.group.shared.StreamsSettings;
 import io.vertx.core.Future;
-import java.util.HashMap;
-import java.util.Map;
 
 /**
- * Settings of streams groups by the latest image. Thread-safe because it publishes immutable values through one volatile reference.
+ * Settings of streams groups by the latest image. Thread-safe.
  */
 public final class ImageStreamsSettings implements StreamsSettings, ImageListener {
-    private final BrokerConfig startup;
-    private volatile Settings settings;
-
-    private record Settings(StreamsRules byDefault, Map<String, StreamsRules> own) {}
+    private final EffectiveGroupConfigs<StreamsRules> settings;
 
     /**
      * Knows no group yet.
@@ -27,25 +22,16 @@ public final class ImageStreamsSettings implements StreamsSettings, ImageListene
      * @param startup what this node was started with
      */
     public ImageStreamsSettings(BrokerConfig startup) {
-        this.startup = startup;
-        this.settings = new Settings(rules(startup, Map.of()), Map.of());
+        this.settings = new EffectiveGroupConfigs<>(startup, ImageStreamsSettings::rules);
     }
 
     @Override
     public Future<Void> onImage(ClusterImage previous, ClusterImage current) {
-        if (!previous.dynamicConfigs().equals(current.dynamicConfigs())) {
-            BrokerConfig broker = EffectiveConfigs.ofBroker(startup, current);
-            Map<String, StreamsRules> own = new HashMap<>();
-            current.dynamicConfigs()
-                    .groups()
-                    .forEach((groupId, overrides) -> own.put(groupId, rules(broker, overrides)));
-            settings = new Settings(rules(broker, Map.of()), Map.copyOf(own));
-        }
-        return Future.succeededFuture();
+        return settings.onImage(previous, current);
     }
 
-    private static StreamsRules rules(BrokerConfig broker, Map<String, String> overrides) {
-        StreamsConfig config = GroupOverrides.of(broker, overrides).streams();
+    private static StreamsRules rules(GroupOverrides overrides) {
+        StreamsConfig config = overrides.streams();
         return new StreamsRules(
                 config.sessionTimeoutMs(),
                 config.heartbeatIntervalMs(),
@@ -61,7 +47,6 @@ public final class ImageStreamsSettings implements StreamsSettings, ImageListene
 
     @Override
     public StreamsRules of(String groupId) {
-        Settings current = settings;
-        return current.own().getOrDefault(groupId, current.byDefault());
+        return settings.of(groupId);
     }
 }
