@@ -20,6 +20,7 @@ import io.millrace.coordinator.group.shared.GroupRefusals;
 import io.millrace.coordinator.group.shared.GroupSettings;
 import io.millrace.coordinator.group.shared.TopicCatalog;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -136,6 +137,7 @@ public final class OffsetDecisions {
                         .filter(entry -> topics.isStill(
                                 entry.getKey().topic(), entry.getValue().topicId()))
                         .map(Map.Entry::getKey)
+                        .sorted(Comparator.comparing(TopicPartition::topic).thenComparingInt(TopicPartition::partition))
                         .toList());
         turn.answer(
                 replyTo,
