@@ -7,17 +7,14 @@ import io.millrace.cluster.MirrorTopic;
 import io.millrace.cluster.TopicRegistration;
 import io.millrace.common.EpochEnd;
 import io.millrace.common.TopicPartition;
-import io.millrace.mirror.MirrorSource.FoundGroup;
-import io.millrace.mirror.MirrorSource.FoundPosition;
 import io.millrace.mirror.MirrorSource.FoundTopic;
 import io.millrace.mirror.compare.OffsetRange;
-import io.millrace.mirror.compare.WayBackGroup;
 import io.millrace.partition.HostedPartition;
 import io.vertx.core.Future;
+import io.vertx.core.Vertx;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -27,22 +24,34 @@ import java.util.stream.IntStream;
  * the cut-over is where the leader epochs of the source end in the local log. Confined to one context.
  */
 final class LeftBehindWatch {
+    private final Vertx vertx;
     private final ClusterView cluster;
     private final LedPartitions led;
+    private final Map<String, Watched> links = new HashMap<>();
 
-    /** By link. Retention removes old leader epochs from the log, so the offset of the cut-over is kept from the first check. */
-    private final Map<String, Map<TopicPartition, Checked>> checked = new HashMap<>();
+    /** @param checked retention removes old leader epochs from the log, so the offset of the cut-over is kept from the first check */
+    private record Watched(
+            Map<TopicPartition, Checked> checked, WayBackWatch wayBack, SplitTransactions transactions) {}
 
     /** @param hasRecords whether there are records between the two offsets, and not only transaction markers */
     private record Checked(long cutOver, long sourceEnd, boolean hasRecords) {}
 
-    LeftBehindWatch(ClusterView cluster, LedPartitions led) {
+    /**
+     * What the source has of the partitions that this node leads. Immutable.
+     *
+     * @param offsets the number of offsets that were left behind, for the partitions that have any
+     * @param openTransactions the partitions with a transaction that was open at the cut-over and may still be committed at the source
+     */
+    record LeftBehind(Map<TopicPartition, Long> offsets, Set<TopicPartition> openTransactions) {}
+
+    LeftBehindWatch(Vertx vertx, ClusterView cluster, LedPartitions led) {
+        this.vertx = vertx;
         this.cluster = cluster;
         this.led = led;
     }
 
-    void retain(Set<String> links) {
-        checked.keySet().retainAll(links);
+    void retain(Set<String> names) {
+        links.keySet().retainAll(names);
     }
 
     /** The topics that came by a link and are writable now. */
@@ -54,26 +63,38 @@ final class LeftBehindWatch {
                 .toList();
     }
 
-    /** The number of offsets that were left behind in the partitions that this node leads, for those that have any. */
-    Future<Map<TopicPartition, Long>> check(String link, MirrorSource source) {
+    Future<LeftBehind> check(String link, MirrorSource source) {
         List<HostedPartition> partitions = led.of(promoted(cluster.image(), link));
         if (partitions.isEmpty()) {
-            checked.remove(link);
-            return Future.succeededFuture(Map.of());
+            links.remove(link);
+            return Future.succeededFuture(new LeftBehind(Map.of(), Set.of()));
         }
+        Watched watched = links.computeIfAbsent(
+                link, first -> new Watched(new HashMap<>(), new WayBackWatch(), new SplitTransactions(vertx)));
         Set<String> names = partitions.stream()
                 .map(hosted -> hosted.topicPartition().topic())
                 .collect(Collectors.toSet());
         return source.topics(names::contains).compose(found -> {
-            Map<TopicPartition, Checked> before = checked.getOrDefault(link, Map.of());
+            Map<TopicPartition, Checked> before = Map.copyOf(watched.checked());
             Map<TopicPartition, Long> cutOvers = cutOvers(partitions, found);
             cutOvers.replaceAll((partition, offset) -> before.containsKey(partition)
                     ? Math.min(offset, before.get(partition).cutOver())
                     : offset);
             return source.ends(List.copyOf(cutOvers.keySet()))
                     .compose(ends -> inspect(source, cutOvers, ends, before))
-                    .onSuccess(now -> checked.put(link, now))
-                    .compose(now -> withoutWayBack(source, now));
+                    .compose(now -> {
+                        watched.checked().clear();
+                        watched.checked().putAll(now);
+                        return watched.wayBack().foreign(source, withRecords(now));
+                    })
+                    .compose(after -> watched.transactions()
+                            .check(source, partitions, cutOvers)
+                            .map(split -> {
+                                Map<TopicPartition, Long> offsets = new HashMap<>(after);
+                                split.committed()
+                                        .forEach((partition, count) -> offsets.merge(partition, count, Long::sum));
+                                return new LeftBehind(offsets, split.open());
+                            }));
         });
     }
 
@@ -143,25 +164,12 @@ final class LeftBehindWatch {
                 });
     }
 
-    /** {@code mirror back} writes to the source on purpose, and checks by itself that no other producer does. */
-    private static Future<Map<TopicPartition, Long>> withoutWayBack(
-            MirrorSource source, Map<TopicPartition, Checked> checked) {
-        if (checked.values().stream().noneMatch(Checked::hasRecords)) {
-            return Future.succeededFuture(Map.of());
-        }
-        return source.offsets(List.of(new FoundGroup(WayBackGroup.ID, "classic", Optional.empty())))
-                .map(offsets -> {
-                    Map<TopicPartition, FoundPosition> wayBack =
-                            offsets.found().getOrDefault(WayBackGroup.ID, Map.of());
-                    Map<TopicPartition, Long> leftBehind = new HashMap<>();
-                    checked.forEach((partition, known) -> {
-                        FoundPosition progress = wayBack.get(partition);
-                        if (known.hasRecords()
-                                && (progress == null || !WayBackGroup.beganAt(progress.metadata(), known.cutOver()))) {
-                            leftBehind.put(partition, known.sourceEnd() - known.cutOver());
-                        }
-                    });
-                    return leftBehind;
-                });
+    private static Map<TopicPartition, OffsetRange> withRecords(Map<TopicPartition, Checked> checked) {
+        return checked.entrySet().stream()
+                .filter(entry -> entry.getValue().hasRecords())
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey,
+                        entry -> new OffsetRange(
+                                entry.getValue().cutOver(), entry.getValue().sourceEnd())));
     }
 }

@@ -68,7 +68,7 @@ public final class LinkHealth {
 
     /** The error message for records that only the source has. */
     public static String describeLeftBehind(String subject, long offsets) {
-        return ("%s has up to %d records at the source that were not mirrored before it was promoted. Stop the producers that still write there,"
+        return ("%s has up to %d records at the source that were written or committed after mirroring stopped. Stop the producers that still write there,"
                         + " and copy or discard those records.")
                 .formatted(subject, offsets);
     }

@@ -2,7 +2,7 @@ package io.millrace.mirror;
 
 import io.millrace.cluster.ClusterView;
 import io.millrace.cluster.controller.MirrorDecisions;
-import io.millrace.common.TopicPartition;
+import io.millrace.mirror.LeftBehindWatch.LeftBehind;
 import io.millrace.mirror.OpenLinks.OpenLink;
 import io.vertx.core.Future;
 import java.util.HashMap;
@@ -39,7 +39,7 @@ final class LinkRounds {
         this.topics = topics;
         this.settings = new SettingsSync(ports.metadata(), ports.decisions().settings(), ports.clock());
         this.offsets = new OffsetSync(groups, ports.logs(), cluster, ports.clock());
-        this.leftBehind = new LeftBehindWatch(cluster, led);
+        this.leftBehind = new LeftBehindWatch(ports.vertx(), cluster, led);
     }
 
     OffsetSync offsets() {
@@ -90,10 +90,10 @@ final class LinkRounds {
         });
     }
 
-    Future<Map<TopicPartition, Long>> checkLeftBehind(OpenLink link, MirrorSource source) {
+    Future<LeftBehind> checkLeftBehind(OpenLink link, MirrorSource source) {
         return leftBehind.check(link.link().name(), source).onSuccess(found -> {
             Set<String> before = link.health().leftBehind().keySet();
-            link.health().leftBehind(found);
+            link.health().leftBehind(found.offsets());
             link.health().leftBehind().forEach((topic, count) -> {
                 if (!before.contains(topic)) {
                     log.warn("Link {}: {}", link.link().name(), LinkHealth.describeLeftBehind(topic, count));

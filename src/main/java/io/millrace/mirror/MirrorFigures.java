@@ -22,9 +22,15 @@ public final class MirrorFigures implements FigureSource {
         this.maxSeries = maxSeries;
     }
 
-    private record Behind(String link, String topic, long records, long ms, long stalled) {
+    private record Behind(String link, String topic, long records, long ms, long stalled, boolean known) {
         Behind plus(Behind other) {
-            return new Behind(link, topic, records + other.records, Math.max(ms, other.ms), stalled + other.stalled);
+            return new Behind(
+                    link,
+                    topic,
+                    records + other.records,
+                    Math.max(ms, other.ms),
+                    stalled + other.stalled,
+                    known && other.known);
         }
     }
 
@@ -35,9 +41,11 @@ public final class MirrorFigures implements FigureSource {
                 .forEach((link, open) -> open.partitions().values().forEach(partition -> {
                     String topic = partition.topicPartition().topic();
                     long stalled = partition.trouble().isPresent() ? 1 : 0;
+                    boolean known =
+                            partition.isCurrent() && !open.link().options().paused();
                     byTopic.merge(
                             List.of(link, topic),
-                            new Behind(link, topic, partition.missing(), partition.behindMs(), stalled),
+                            new Behind(link, topic, partition.missing(), partition.behindMs(), stalled, known),
                             Behind::plus);
                 }));
         List<Behind> shown = byTopic.values().stream()
@@ -45,7 +53,10 @@ public final class MirrorFigures implements FigureSource {
                 .limit(maxSeries)
                 .toList();
         out.gauge("millrace_mirror_records_behind", "Records that the source of a mirror has and this cluster has not");
-        shown.forEach(topic -> out.sample(topic.records(), "link", topic.link(), "topic", topic.topic()));
+        // An unknown lag is exported only as a lower bound, never as 0.
+        shown.stream()
+                .filter(topic -> topic.known() || topic.records() > 0)
+                .forEach(topic -> out.sample(topic.records(), "link", topic.link(), "topic", topic.topic()));
         out.gauge("millrace_mirror_seconds_behind", "Time since a mirror had everything that its source has");
         shown.forEach(topic -> out.sample(topic.ms() / 1e3, "link", topic.link(), "topic", topic.topic()));
         out.gauge("millrace_mirror_stalled_partitions", "Mirrored partitions that get nothing from their source");

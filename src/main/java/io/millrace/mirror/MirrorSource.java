@@ -54,6 +54,15 @@ public interface MirrorSource {
     /** Where the logs of partitions end for consumers. */
     Future<Map<TopicPartition, Long>> ends(List<TopicPartition> partitions);
 
+    /** The last stable offsets of partitions. */
+    Future<Map<TopicPartition, Long>> stableEnds(List<TopicPartition> partitions);
+
+    /** The offset of the first committed record in each range that has one. No range may end after the last stable offset. */
+    Future<Map<TopicPartition, Long>> firstCommitted(Map<TopicPartition, OffsetRange> ranges);
+
+    /** The committed offsets of {@code mirror back}, once none is pending in a transaction; empty if the link may not describe them. */
+    Future<Map<TopicPartition, FoundPosition>> wayBackProgress();
+
     /** The log start offsets of partitions. */
     Future<Map<TopicPartition, Long>> starts(List<TopicPartition> partitions);
 

@@ -161,13 +161,21 @@ public final class MirrorVerifier {
     }
 
     private Future<List<Difference>> leftBehind(OpenLink link, MirrorSource source, VerifyScope scope) {
-        return rounds.checkLeftBehind(link, source)
-                .map(found -> found.entrySet().stream()
-                        .filter(entry -> scope.topics().takes(entry.getKey().topic()))
-                        .map(entry -> Difference.different(
-                                Check.RECORDS,
-                                LinkHealth.describeLeftBehind(entry.getKey().toString(), entry.getValue())))
-                        .toList());
+        return rounds.checkLeftBehind(link, source).map(found -> {
+            Stream<Difference> records = found.offsets().entrySet().stream()
+                    .filter(entry -> scope.topics().takes(entry.getKey().topic()))
+                    .map(entry -> Difference.different(
+                            Check.RECORDS,
+                            LinkHealth.describeLeftBehind(entry.getKey().toString(), entry.getValue())));
+            Stream<Difference> transactions = found.openTransactions().stream()
+                    .filter(partition -> scope.topics().takes(partition.topic()))
+                    .map(
+                            partition -> Difference.warning(
+                                    Check.RECORDS,
+                                    "A transaction was open in " + partition
+                                            + " at the cut-over. It is aborted here, and its producer may still commit it at the source."));
+            return Stream.concat(records, transactions).toList();
+        });
     }
 
     private static List<Difference> included(VerifyScope scope, List<Difference> differences) {

@@ -118,8 +118,9 @@ final class RecordVerifier {
         return tails(open.link().name(), source, ranges).compose(tails -> {
             if (scope.includes(Check.PRODUCERS)) {
                 ranges.keySet()
-                        .forEach(hosted ->
-                                activeProducer(open, hosted, tails, scope).ifPresent(differences::add));
+                        .forEach(hosted -> openTransaction(hosted)
+                                .or(() -> activeProducer(open, hosted, tails, scope))
+                                .ifPresent(differences::add));
             }
             return led.compare(ranges, tails)
                     .map(mismatches -> Stream.concat(differences.stream(), mismatches.stream())
@@ -148,6 +149,16 @@ final class RecordVerifier {
                     .collect(Collectors.toMap(
                             Map.Entry::getKey, tail -> tail.getValue().records()));
         });
+    }
+
+    /** The mirrored log has the same open transactions as the source. Promotion would abort one that its producer can still commit there. */
+    private static Optional<Difference> openTransaction(HostedPartition hosted) {
+        return hosted.log()
+                .firstUnstable()
+                .map(first -> Difference.different(
+                        Check.PRODUCERS,
+                        "A transaction is open in %s at the source, from offset %d. Wait until its producer ends it or it times out."
+                                .formatted(hosted.topicPartition(), first.offset())));
     }
 
     /** Applications can set any timestamp, and this node may not have watched for long, so both must show that writes have stopped. */

@@ -83,7 +83,7 @@ class MirrorIT {
         Await.until("all is mirrored", () -> state(mirror, topic).getLong("end", -1L) == end);
     }
 
-    private static JsonObject promote(HttpNode mirror, String topic) {
+    private static JsonObject promote(HttpNode mirror, String topic, String... skippedChecks) {
         HttpProbe.Answer answer = Await.until(
                 "nothing is missing",
                 Await.PATIENCE,
@@ -93,6 +93,7 @@ class MirrorIT {
                                 new JsonObject()
                                         .put("topics", new JsonArray().add(topic))
                                         .put("quiet_ms", 0)
+                                        .put("skip_checks", new JsonArray(List.of(skippedChecks)))
                                         .encode()),
                 found -> found.status() != 409);
         assertThat(answer.status()).as(answer.body()).isEqualTo(200);
@@ -169,7 +170,8 @@ class MirrorIT {
                     mirror.http().postKafka("/topics/" + topic, "json", "{\"records\":[{\"value\":1}]}");
             assertThat(refused.body()).contains("is a mirror of the topic at").contains("millrace mirror promote");
 
-            assertThat(promote(mirror, topic).getJsonArray("promoted")).containsExactly(topic);
+            assertThat(promote(mirror, topic, "producers").getJsonArray("promoted"))
+                    .containsExactly(topic);
 
             List<String> committed = Stream.concat(
                             IntStream.range(0, 300).mapToObj(i -> "plain " + i),

@@ -4,6 +4,7 @@ import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.common.Quoted;
 import io.millrace.common.TopicId;
 import io.millrace.mirror.compare.SourceTopicIds;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
@@ -63,6 +64,16 @@ record BackTopics(Admin here, Admin there, Predicate<String> selected) {
             }
         });
         return found;
+    }
+
+    /** The partitions of selected topics that only the other cluster has: it has added them, or created or recreated their topic. */
+    Set<TopicPartition> onlyThere(Found found) throws ExecutionException, InterruptedException {
+        Map<String, Integer> counts = new HashMap<>();
+        describe(there, selected)
+                .forEach((name, topic) -> counts.put(name, topic.partitions().size()));
+        Set<TopicPartition> partitions = partitionsOf(counts);
+        partitions.removeAll(found.partitions());
+        return partitions;
     }
 
     private static Map<String, TopicDescription> describe(Admin admin, Predicate<String> filter)

@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
@@ -57,6 +58,7 @@ record BackVerifier(BackTopics topics, Map<String, Object> settingsHere, Map<Str
     List<Difference> verify(WayBack back, BackTopics.Found found, Set<Check> skipped)
             throws ExecutionException, InterruptedException {
         List<Difference> differences = new ArrayList<>(records(back, found.partitions()));
+        differences.addAll(onlyThere(found, skipped));
         if (!skipped.contains(Check.TOPICS)) {
             differences.addAll(onlyHere(found));
         }
@@ -80,7 +82,7 @@ record BackVerifier(BackTopics topics, Map<String, Object> settingsHere, Map<Str
         Map<TopicPartition, Long> endsThere =
                 offsets(topics.there(), partitions, OffsetSpec.latest(), IsolationLevel.READ_COMMITTED);
         List<Difference> differences = new ArrayList<>();
-        back.writtenByOthers(endsThere)
+        back.writtenByOthers(offsets(topics.there(), partitions, OffsetSpec.latest(), IsolationLevel.READ_UNCOMMITTED))
                 .forEach(partition -> differences.add(Difference.different(
                         Check.RECORDS,
                         "Another producer wrote to " + partition + " at the other cluster while records went back.")));
@@ -104,15 +106,35 @@ record BackVerifier(BackTopics topics, Map<String, Object> settingsHere, Map<Str
         return records.get(records.size() - 1);
     }
 
-    private List<Difference> onlyHere(BackTopics.Found found) throws ExecutionException, InterruptedException {
-        Set<TopicPartition> partitions = BackTopics.partitionsOf(found.onlyHere());
+    private static Stream<TopicPartition> withRecords(Admin admin, Set<TopicPartition> partitions)
+            throws ExecutionException, InterruptedException {
         Map<TopicPartition, Long> starts =
-                offsets(topics.here(), partitions, OffsetSpec.earliest(), IsolationLevel.READ_UNCOMMITTED);
-        return offsets(topics.here(), partitions, OffsetSpec.latest(), IsolationLevel.READ_UNCOMMITTED)
-                .entrySet()
-                .stream()
+                offsets(admin, partitions, OffsetSpec.earliest(), IsolationLevel.READ_UNCOMMITTED);
+        return offsets(admin, partitions, OffsetSpec.latest(), IsolationLevel.READ_UNCOMMITTED).entrySet().stream()
                 .filter(end -> end.getValue() > starts.getOrDefault(end.getKey(), 0L))
-                .map(end -> end.getKey().topic())
+                .map(Map.Entry::getKey);
+    }
+
+    /** A topic that only the other cluster has is a warning, because it may never have been selected for the migration. */
+    private List<Difference> onlyThere(BackTopics.Found found, Set<Check> skipped)
+            throws ExecutionException, InterruptedException {
+        return withRecords(topics.there(), topics.onlyThere(found))
+                .map(partition -> found.shared().containsKey(partition.topic())
+                        ? Difference.different(
+                                Check.RECORDS,
+                                partition + " exists only at the other cluster, and another producer wrote to it.")
+                        : Difference.warning(
+                                Check.TOPICS,
+                                partition.topic() + " has records at the other cluster that were not migrated."))
+                .filter(difference -> !skipped.contains(difference.check()))
+                .distinct()
+                .sorted(Comparator.comparing(Difference::severity).thenComparing(Difference::message))
+                .toList();
+    }
+
+    private List<Difference> onlyHere(BackTopics.Found found) throws ExecutionException, InterruptedException {
+        return withRecords(topics.here(), BackTopics.partitionsOf(found.onlyHere()))
+                .map(TopicPartition::topic)
                 .distinct()
                 .sorted()
                 .map(

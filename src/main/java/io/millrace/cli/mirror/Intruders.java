@@ -5,6 +5,8 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.IntPredicate;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
@@ -23,36 +25,36 @@ record Intruders(KafkaConsumer<byte[], byte[]> here, KafkaConsumer<byte[], byte[
     record Range(long from, long to) {}
 
     /**
-     * Whether there is a record that is not here.
+     * The offset of the first record there that is not here.
      *
-     * @return no, also where either cluster has deleted some of them by now
+     * @return empty also where either cluster has deleted some of them by now
      */
-    boolean among(TopicPartition partition, Range ours, Range theirs) {
+    Optional<Long> first(TopicPartition partition, Range ours, Range theirs) {
         try {
             Map<Integer, Integer> sent = new HashMap<>();
-            read(here, partition, ours, sent, 1);
-            read(there, partition, theirs, sent, -1);
-            return sent.values().stream().anyMatch(left -> left < 0);
+            find(here, partition, ours, hash -> {
+                sent.merge(hash, 1, Integer::sum);
+                return false;
+            });
+            return find(there, partition, theirs, hash -> sent.merge(hash, -1, Integer::sum) < 0);
         } catch (OffsetOutOfRangeException deleted) {
-            return false;
+            return Optional.empty();
         }
     }
 
-    private static void read(
-            KafkaConsumer<byte[], byte[]> consumer,
-            TopicPartition partition,
-            Range range,
-            Map<Integer, Integer> counts,
-            int each) {
+    /** Reads a range until the hash of a record's key and value matches, and returns its offset. */
+    private static Optional<Long> find(
+            KafkaConsumer<byte[], byte[]> consumer, TopicPartition partition, Range range, IntPredicate matches) {
         consumer.assign(List.of(partition));
         consumer.seek(partition, range.from());
         while (consumer.position(partition, WayBack.PATIENCE) < range.to()) {
             for (ConsumerRecord<byte[], byte[]> record : consumer.poll(POLL)) {
-                if (record.offset() < range.to()) {
-                    counts.merge(
-                            31 * Arrays.hashCode(record.key()) + Arrays.hashCode(record.value()), each, Integer::sum);
+                if (record.offset() < range.to()
+                        && matches.test(31 * Arrays.hashCode(record.key()) + Arrays.hashCode(record.value()))) {
+                    return Optional.of(record.offset());
                 }
             }
         }
+        return Optional.empty();
     }
 }

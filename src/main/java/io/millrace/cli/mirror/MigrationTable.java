@@ -111,8 +111,10 @@ final class MigrationTable {
                 .forEach(topic -> table.row(
                         topic.getString("topic"),
                         topic.getLong("end"),
-                        topic.getLong("records_behind"),
-                        percent(topic.getLong("end"), topic.getLong("records_behind")) + " %"));
+                        MirrorDescribeCommand.recordsBehind(topic),
+                        topic.getBoolean("lag_known", true)
+                                ? percent(topic.getLong("end"), topic.getLong("records_behind")) + " %"
+                                : "unknown"));
         return table.lines();
     }
 
@@ -123,6 +125,10 @@ final class MigrationTable {
         long missing = now.getLong("records_behind");
         Look first = looks.getFirst();
         Look last = looks.getLast();
+        if (!now.getBoolean("lag_known", true)) {
+            return Wording.count(last.records(), "record") + " here, missing: "
+                    + MirrorDescribeCommand.recordsBehind(now);
+        }
         double seconds = Math.max(1, last.atMs() - first.atMs()) / 1e3;
         double rate = (last.records() - first.records()) / seconds;
         String left = missing == 0

@@ -60,11 +60,12 @@ final class MirrorDescribeCommand implements Callable<Integer> {
                                 recordsBehind(partition),
                                 Spans.behind(partition.getLong("ms_behind"))));
             } else {
+                boolean follows = topic.getString("state").equals("follows");
                 table.row(
                         topic.getString("topic"),
-                        topic.getString("state").equals("follows") ? "copied" : "promoted",
-                        recordsBehind(topic),
-                        Spans.behind(topic.getLong("ms_behind")));
+                        follows ? "copied" : "promoted",
+                        follows ? recordsBehind(topic) : "-",
+                        follows ? Spans.behind(topic.getLong("ms_behind")) : "-");
             }
         }
         table.print(console);

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** Makes copies this cluster's own when nothing is missing. */
 @Command(
@@ -30,6 +31,12 @@ final class MirrorPromoteCommand implements Callable<Integer> {
 
     @Mixin
     private CheckOptions checks = new CheckOptions();
+
+    @Option(
+            names = {"-y", "--yes"},
+            description = "Accepted as by the other mirror commands. This one never prompts.")
+    @SuppressWarnings("UnusedVariable")
+    private boolean yes;
 
     @Mixin
     private NodeOptions options = new NodeOptions();

@@ -2,14 +2,15 @@ package io.millrace.cli.mirror;
 
 import io.millrace.cli.mirror.Intruders.Range;
 import io.millrace.cli.terminal.CommandFailure;
+import io.millrace.mirror.compare.WayBackGroup;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
@@ -40,10 +41,8 @@ record Parting(
     /**
      * Puts the consumer where records have to go back from on, and tells the offsets of that in both clusters. What an earlier way back noted
      * counts only if it began where the logs part now: since another one, the topic may have come from there again.
-     *
-     * @return the end offsets at the other cluster
      */
-    Map<TopicPartition, Long> seek(Set<TopicPartition> partitions, OffsetsThere offsets)
+    void seek(Set<TopicPartition> partitions, OffsetsThere offsets, ForeignWrites foreign)
             throws ExecutionException, InterruptedException {
         Map<TopicPartition, ListOffsetsResultInfo> ends = ends(partitions, IsolationLevel.READ_UNCOMMITTED);
         Map<TopicPartition, OffsetAndMetadata> before = there.listConsumerGroupOffsets(WayBack.GROUP)
@@ -70,10 +69,8 @@ record Parting(
             }
             here.seek(partition, new OffsetAndMetadata(next.offset()));
             offsets.begin(partition, next.metadata(), next.offset(), end);
+            foreign.begin(partition, WayBackGroup.written(next.metadata()), end);
         }
-        return ends.entrySet().stream()
-                .collect(Collectors.toMap(
-                        Map.Entry::getKey, end -> end.getValue().offset()));
     }
 
     private Map<TopicPartition, ListOffsetsResultInfo> ends(Set<TopicPartition> partitions, IsolationLevel isolation)
@@ -120,11 +117,12 @@ record Parting(
             throws ExecutionException, InterruptedException {
         try (KafkaConsumer<byte[], byte[]> ours = readersHere.get();
                 KafkaConsumer<byte[], byte[]> others = readersThere.get()) {
-            if (new Intruders(ours, others).among(partition, sent, theirs) && !isCompacted(partition.topic())) {
+            Optional<Long> first = new Intruders(ours, others).first(partition, sent, theirs);
+            if (first.isPresent() && !isCompacted(partition.topic())) {
                 throw CommandFailure.failed(
                         partition
                                 + " was written to at the other cluster since the cut-over, from offset "
-                                + theirs.from()
+                                + first.get()
                                 + " on, so it cannot go on there where it is here. Nothing was changed; leave it out with --without-topics.");
             }
         }

@@ -65,6 +65,7 @@ final class TakeOver {
                     "The topics are writable here, but the source may have records that they lack."
                             + " 'millrace mirror verify " + link + "' checks again.");
         }
+        after.lines().forEach(console::note);
         return promoted;
     }
 

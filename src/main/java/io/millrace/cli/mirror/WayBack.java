@@ -1,8 +1,9 @@
 package io.millrace.cli.mirror;
 
-import io.millrace.cli.mirror.Intruders.Range;
 import io.millrace.mirror.compare.Difference;
+import io.millrace.mirror.compare.OffsetRange;
 import io.millrace.mirror.compare.WayBackGroup;
+import io.millrace.mirror.compare.WayBackGroup.Written;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -22,6 +23,7 @@ import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
@@ -55,18 +57,8 @@ final class WayBack implements AutoCloseable {
     private final KafkaConsumer<byte[], byte[]> reader;
     private final KafkaProducer<byte[], byte[]> writer;
     private final OffsetsThere offsets = new OffsetsThere();
+    private final ForeignWrites foreign;
     private long deleted;
-
-    /** By partition, from where it began in this run. */
-    private final Map<TopicPartition, Progress> progress = new HashMap<>();
-
-    /**
-     * What one run has written of a partition.
-     *
-     * @param here the offsets that were read
-     * @param there the offsets that these records and their transaction markers take if no other producer writes
-     */
-    private record Progress(Range here, Range there) {}
 
     /** A record that was sent, with the offset behind it here. */
     private record Sent(TopicPartition partition, long next, Future<RecordMetadata> there) {}
@@ -80,6 +72,7 @@ final class WayBack implements AutoCloseable {
     WayBack(Map<String, Object> here, Map<String, Object> there) {
         this.here = here;
         this.there = there;
+        this.foreign = new ForeignWrites(there);
         this.adminThere = Admin.create(there);
         this.reader = reader(here);
         Map<String, Object> settings = new HashMap<>(there);
@@ -92,9 +85,13 @@ final class WayBack implements AutoCloseable {
     }
 
     static KafkaConsumer<byte[], byte[]> reader(Map<String, Object> cluster) {
+        return reader(cluster, IsolationLevel.READ_COMMITTED);
+    }
+
+    static KafkaConsumer<byte[], byte[]> reader(Map<String, Object> cluster, IsolationLevel isolation) {
         Map<String, Object> settings = new HashMap<>(cluster);
         settings.put("group.id", GROUP); // Of which it is no member.
-        settings.put("isolation.level", "read_committed");
+        settings.put("isolation.level", isolation.toString());
         settings.put("auto.offset.reset", "none");
         settings.put("enable.auto.commit", false);
         settings.put("max.poll.records", RECORDS_AT_ONCE);
@@ -106,12 +103,7 @@ final class WayBack implements AutoCloseable {
     void begin(Set<TopicPartition> partitions) throws ExecutionException, InterruptedException {
         writer.initTransactions(); // Another one of these ends with it, and what it had open is aborted.
         reader.assign(partitions);
-        new Parting(reader, adminThere, () -> reader(here), () -> reader(there))
-                .seek(partitions, offsets)
-                .forEach((partition, end) -> {
-                    long next = reader.position(partition, PATIENCE);
-                    progress.put(partition, new Progress(new Range(next, next), new Range(end, end)));
-                });
+        new Parting(reader, adminThere, () -> reader(here), () -> reader(there)).seek(partitions, offsets, foreign);
     }
 
     /** Writes back what comes next, and says how many records that were; waits for some for a moment. */
@@ -122,6 +114,7 @@ final class WayBack implements AutoCloseable {
         }
         writer.beginTransaction();
         Map<TopicPartition, Sent> last = new LinkedHashMap<>();
+        Map<TopicPartition, Sent> first = new HashMap<>();
         List<Sent> noted = new ArrayList<>();
         int count = 0;
         for (ConsumerRecord<byte[], byte[]> record : records) {
@@ -136,14 +129,25 @@ final class WayBack implements AutoCloseable {
                             record.key(),
                             record.value(),
                             record.headers())));
+            first.putIfAbsent(partition, sent);
             last.put(partition, sent);
             if (++count % NOTED == 0) {
                 noted.add(sent);
             }
         }
+        writer.flush();
         Map<TopicPartition, OffsetAndMetadata> positions = new HashMap<>();
-        for (TopicPartition partition : last.keySet()) {
-            positions.put(partition, new OffsetAndMetadata(reader.position(partition), offsets.marks(partition)));
+        for (Sent sent : last.values()) {
+            TopicPartition partition = sent.partition();
+            OffsetRange taken = new OffsetRange(
+                    Objects.requireNonNull(first.get(partition)).there().get().offset(),
+                    sent.there().get().offset() + 1);
+            Written written =
+                    foreign.add(partition, taken, records.records(partition).size());
+            positions.put(
+                    partition,
+                    new OffsetAndMetadata(
+                            reader.position(partition), WayBackGroup.with(offsets.marks(partition), written)));
         }
         writer.sendOffsetsToTransaction(positions, reader.groupMetadata());
         writer.commitTransaction();
@@ -151,12 +155,6 @@ final class WayBack implements AutoCloseable {
             offsets.add(sent.partition(), sent.next(), sent.there().get().offset() + 1);
         }
         for (Sent sent : last.values()) {
-            int written = records.records(sent.partition()).size() + 1; // With the commit marker.
-            progress.computeIfPresent(
-                    sent.partition(),
-                    (partition, before) -> new Progress(
-                            new Range(before.here().from(), reader.position(partition)),
-                            new Range(before.there().from(), before.there().to() + written)));
             offsets.add(
                     sent.partition(),
                     reader.position(sent.partition()),
@@ -197,30 +195,12 @@ final class WayBack implements AutoCloseable {
                 .sum();
     }
 
-    /** The partitions to which another producer has written at the other cluster during this run. */
+    /** The partitions to which another producer has written at the other cluster since the cut-over, up to these end offsets. */
     List<TopicPartition> writtenByOthers(Map<TopicPartition, Long> endsThere) {
-        List<TopicPartition> suspects = progress.entrySet().stream()
-                .filter(entry -> endsThere.getOrDefault(entry.getKey(), 0L)
-                        > entry.getValue().there().to())
+        return endsThere.entrySet().stream()
+                .filter(end -> foreign.upTo(end.getKey(), end.getValue()) > 0)
                 .map(Map.Entry::getKey)
                 .toList();
-        if (suspects.isEmpty()) {
-            return suspects;
-        }
-        // The extra offsets may also be markers that a coordinator wrote twice.
-        try (KafkaConsumer<byte[], byte[]> ours = reader(here);
-                KafkaConsumer<byte[], byte[]> theirs = reader(there)) {
-            return suspects.stream()
-                    .filter(partition -> {
-                        Progress run = Objects.requireNonNull(progress.get(partition));
-                        return new Intruders(ours, theirs)
-                                .among(
-                                        partition,
-                                        run.here(),
-                                        new Range(run.there().from(), endsThere.getOrDefault(partition, 0L)));
-                    })
-                    .toList();
-        }
     }
 
     /** The first offset that the two clusters do not have in common. */

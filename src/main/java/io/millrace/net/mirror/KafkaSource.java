@@ -21,6 +21,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.errors.SecurityDisabledException;
 
 /** A cluster that speaks Kafka's protocol. Thread-safe because its parts are; the thread that fetches begins with the first partition. */
@@ -97,6 +98,21 @@ final class KafkaSource implements MirrorSource {
     @Override
     public Future<Map<TopicPartition, Long>> ends(List<TopicPartition> partitions) {
         return admin.offsets(partitions, OffsetSpec.latest());
+    }
+
+    @Override
+    public Future<Map<TopicPartition, Long>> stableEnds(List<TopicPartition> partitions) {
+        return admin.offsets(partitions, OffsetSpec.latest(), IsolationLevel.READ_COMMITTED);
+    }
+
+    @Override
+    public Future<Map<TopicPartition, Long>> firstCommitted(Map<TopicPartition, OffsetRange> ranges) {
+        return admin.firstCommitted(ranges);
+    }
+
+    @Override
+    public Future<Map<TopicPartition, FoundPosition>> wayBackProgress() {
+        return groups.wayBackProgress();
     }
 
     @Override

@@ -36,11 +36,13 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.ListOffsetsResult.ListOffsetsResultInfo;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.admin.TopicListing;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.Node;
@@ -276,7 +278,12 @@ final class SourceAdmin {
     }
 
     Future<Map<TopicPartition, Long>> offsets(Collection<TopicPartition> partitions, OffsetSpec spec) {
-        return listOffsets(partitions, spec).map(found -> {
+        return offsets(partitions, spec, IsolationLevel.READ_UNCOMMITTED);
+    }
+
+    Future<Map<TopicPartition, Long>> offsets(
+            Collection<TopicPartition> partitions, OffsetSpec spec, IsolationLevel isolation) {
+        return listOffsets(partitions, spec, isolation).map(found -> {
             Map<TopicPartition, Long> offsets = new HashMap<>();
             found.forEach((partition, listed) -> offsets.put(own(partition), listed.offset()));
             return offsets;
@@ -284,12 +291,13 @@ final class SourceAdmin {
     }
 
     private Future<Map<org.apache.kafka.common.TopicPartition, ListOffsetsResultInfo>> listOffsets(
-            Collection<TopicPartition> partitions, OffsetSpec spec) {
+            Collection<TopicPartition> partitions, OffsetSpec spec, IsolationLevel isolation) {
         Map<org.apache.kafka.common.TopicPartition, OffsetSpec> wanted = new HashMap<>();
         partitions.forEach(partition -> wanted.put(theirs(partition), spec));
         return wanted.isEmpty()
                 ? Future.succeededFuture(Map.of())
-                : ask(admin -> admin.listOffsets(wanted).all());
+                : ask(admin -> admin.listOffsets(wanted, new ListOffsetsOptions(isolation))
+                        .all());
     }
 
     Future<Map<TopicPartition, List<RecordChecksum>>> checksums(Map<TopicPartition, OffsetRange> ranges) {
@@ -300,10 +308,23 @@ final class SourceAdmin {
                 .recover(thrown -> Future.failedFuture(SourceErrors.trouble(link.address(), thrown)));
     }
 
+    Future<Map<TopicPartition, Long>> firstCommitted(Map<TopicPartition, OffsetRange> ranges) {
+        if (ranges.isEmpty()) {
+            return Future.succeededFuture(Map.of());
+        }
+        return offsets(ranges.keySet(), OffsetSpec.earliest()).compose(starts -> {
+            Map<TopicPartition, OffsetRange> retained = new HashMap<>(ranges);
+            retained.replaceAll((partition, range) ->
+                    new OffsetRange(Math.max(range.start(), starts.getOrDefault(partition, 0L)), range.endExclusive()));
+            return vertx.executeBlocking(() -> SourceChecksums.firstCommitted(settings.read(), retained), false)
+                    .recover(thrown -> Future.failedFuture(SourceErrors.trouble(link.address(), thrown)));
+        });
+    }
+
     Future<Map<TopicPartition, Long>> sharedEnds(Map<TopicPartition, LogTip> here) {
         Map<org.apache.kafka.common.TopicPartition, LogTip> tips = new HashMap<>();
         here.forEach((partition, tip) -> tips.put(theirs(partition), tip));
-        return listOffsets(here.keySet(), OffsetSpec.latest())
+        return listOffsets(here.keySet(), OffsetSpec.latest(), IsolationLevel.READ_UNCOMMITTED)
                 .compose(there -> vertx.executeBlocking(() -> SharedEnds.find(settings.read(), tips, there), false)
                         .recover(thrown -> Future.failedFuture(SourceErrors.trouble(link.address(), thrown))))
                 .map(found -> {

@@ -17,6 +17,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.utils.Time;
@@ -36,22 +37,45 @@ final class SourceChecksums {
     /** Includes the records of aborted and open transactions. A partition that was not read to the end of its range in time is missing. */
     static Map<io.millrace.common.TopicPartition, List<RecordChecksum>> read(
             Map<String, Object> client, Map<io.millrace.common.TopicPartition, OffsetRange> wanted) {
+        return read(client, wanted, IsolationLevel.READ_UNCOMMITTED, Integer.MAX_VALUE);
+    }
+
+    /** The offset of the first committed record in each range that has one. Fails if a range could not be read in time. */
+    static Map<io.millrace.common.TopicPartition, Long> firstCommitted(
+            Map<String, Object> client, Map<io.millrace.common.TopicPartition, OffsetRange> wanted) {
+        var read = read(client, wanted, IsolationLevel.READ_COMMITTED, 1);
+        if (read.size() < wanted.size()) {
+            throw new TimeoutException("committed records could not be read");
+        }
+        Map<io.millrace.common.TopicPartition, Long> first = new HashMap<>();
+        read.forEach((partition, records) ->
+                records.stream().findFirst().ifPresent(record -> first.put(partition, record.offset())));
+        return first;
+    }
+
+    /** @param enough a partition is not read further once it has this many records */
+    private static Map<io.millrace.common.TopicPartition, List<RecordChecksum>> read(
+            Map<String, Object> client,
+            Map<io.millrace.common.TopicPartition, OffsetRange> wanted,
+            IsolationLevel isolation,
+            int enough) {
         Map<TopicPartition, OffsetRange> ranges = new HashMap<>();
         wanted.forEach((partition, range) -> ranges.put(SourceAdmin.theirs(partition), range));
         Map<io.millrace.common.TopicPartition, List<RecordChecksum>> read = new HashMap<>();
-        consume(client, ranges).forEach((partition, records) -> read.put(SourceAdmin.own(partition), records));
+        consume(client, ranges, isolation, enough)
+                .forEach((partition, records) -> read.put(SourceAdmin.own(partition), records));
         return read;
     }
 
     private static Map<TopicPartition, List<RecordChecksum>> consume(
-            Map<String, Object> client, Map<TopicPartition, OffsetRange> ranges) {
+            Map<String, Object> client, Map<TopicPartition, OffsetRange> ranges, IsolationLevel isolation, int enough) {
         Map<TopicPartition, List<RecordChecksum>> complete = new HashMap<>();
         Map<TopicPartition, List<RecordChecksum>> reading = new HashMap<>();
         ranges.forEach((partition, range) -> (range.isEmpty() ? complete : reading).put(partition, new ArrayList<>()));
         if (reading.isEmpty()) {
             return complete;
         }
-        KafkaConsumer<byte[], byte[]> consumer = consumer(client);
+        KafkaConsumer<byte[], byte[]> consumer = consumer(client, isolation);
         try {
             consumer.assign(List.copyOf(reading.keySet()));
             reading.keySet()
@@ -67,7 +91,7 @@ final class SourceChecksums {
                     records.records(partition).stream()
                             .filter(record -> range.contains(record.offset()))
                             .forEach(record -> checksums.add(of(record)));
-                    if (next.offset() >= range.endExclusive()) {
+                    if (next.offset() >= range.endExclusive() || checksums.size() >= enough) {
                         consumer.pause(List.of(partition));
                         reading.remove(partition);
                         complete.put(partition, checksums);
@@ -80,10 +104,10 @@ final class SourceChecksums {
         return complete;
     }
 
-    private static KafkaConsumer<byte[], byte[]> consumer(Map<String, Object> client) {
+    private static KafkaConsumer<byte[], byte[]> consumer(Map<String, Object> client, IsolationLevel isolation) {
         Map<String, Object> settings = new HashMap<>(client);
         settings.keySet().removeIf(name -> name.startsWith("group."));
-        settings.put(ConsumerConfig.ISOLATION_LEVEL_CONFIG, IsolationLevel.READ_UNCOMMITTED.toString());
+        settings.put(ConsumerConfig.ISOLATION_LEVEL_CONFIG, isolation.toString());
         settings.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "none");
         settings.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false);
         settings.put(ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG, false);

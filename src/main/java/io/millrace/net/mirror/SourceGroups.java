@@ -21,6 +21,7 @@ import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.ListConfigResourcesOptions;
+import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsOptions;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsResult;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.ListShareGroupOffsetsResult;
@@ -68,14 +69,28 @@ final class SourceGroups {
 
     Future<PerGroup<Map<TopicPartition, FoundPosition>>> offsets(List<FoundGroup> groups) {
         PerGroup<Map<TopicPartition, FoundPosition>> all = empty();
-        return collect(ids(groups, group -> !group.isShare()), "DESCRIBE", this::committed, all)
+        return collect(ids(groups, group -> !group.isShare()), "DESCRIBE", some -> committed(some, false), all)
                 .compose(done -> collect(ids(groups, FoundGroup::isShare), "DESCRIBE", this::shareStarts, all));
     }
 
-    private Future<Map<String, Future<Map<TopicPartition, FoundPosition>>>> committed(List<String> groups) {
+    Future<Map<TopicPartition, FoundPosition>> wayBackProgress() {
+        return committed(List.of(WayBackGroup.ID), true)
+                .compose(results -> Objects.requireNonNull(results.get(WayBackGroup.ID))
+                        .recover(failure -> {
+                            Throwable cause = SourceErrors.cause(failure);
+                            return cause instanceof GroupAuthorizationException
+                                            || cause instanceof GroupIdNotFoundException
+                                    ? Future.succeededFuture(Map.of())
+                                    : Future.failedFuture(SourceErrors.trouble(address, cause));
+                        }));
+    }
+
+    private Future<Map<String, Future<Map<TopicPartition, FoundPosition>>>> committed(
+            List<String> groups, boolean stable) {
         return admin.askEach(client -> {
-            ListConsumerGroupOffsetsResult result =
-                    client.listConsumerGroupOffsets(each(groups, group -> new ListConsumerGroupOffsetsSpec()));
+            ListConsumerGroupOffsetsResult result = client.listConsumerGroupOffsets(
+                    each(groups, group -> new ListConsumerGroupOffsetsSpec()),
+                    new ListConsumerGroupOffsetsOptions().requireStable(stable));
             return each(
                     groups,
                     group -> result.partitionsToOffsetAndMetadata(group)

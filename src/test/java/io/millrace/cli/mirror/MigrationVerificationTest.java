@@ -88,6 +88,11 @@ class MigrationVerificationTest {
                             "retention.ms is 604800000 here and 86400000 at the source",
                             "Group billing has committed offset 3 in orders-0 here and offset 7 at the source",
                             "revoked at the source still exists here");
+            assertThat(both.west.http().get("/metrics").body())
+                    .contains("millrace_mirror_seconds_behind{")
+                    .doesNotContain("millrace_mirror_records_behind{");
+            assertThat(run(both.west, "migrate").fails("missing: unknown").output())
+                    .doesNotContain("100 %");
             run(both.west, "migrate --cut-over").fails("is paused");
             run(both.west, "mirror update --throttle 0 --without-topics orders").fails("excludes orders");
             run(both.west, "mirror update --throttle 0").succeeds("It is paused.");

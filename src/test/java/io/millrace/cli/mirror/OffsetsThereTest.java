@@ -2,6 +2,8 @@ package io.millrace.cli.mirror;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.millrace.mirror.compare.WayBackGroup;
+import io.millrace.mirror.compare.WayBackGroup.Written;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 
@@ -50,5 +52,19 @@ class OffsetsThereTest {
             long exact = offsets.of(ORDERS, 1_000_000 - lag);
             assertThat(again.of(ORDERS, 1_000_000 - lag)).isBetween(exact - lag * 11 / 10 - 200, exact);
         }
+    }
+
+    @Test
+    void readsTheSameOffsetsFromProgressWithAndWithoutWhatWasWritten() {
+        String older = "100 120:123 110:112";
+        String newer = WayBackGroup.with(older, new Written(134, 2));
+
+        offsets.begin(ORDERS, newer, 130, 135);
+
+        assertThat(OffsetsThere.last(newer)).isEqualTo(OffsetsThere.last(older));
+        assertThat(offsets.of(ORDERS, 115)).isEqualTo(112);
+        assertThat(offsets.of(ORDERS, 125)).isEqualTo(123);
+        assertThat(WayBackGroup.writtenAtMost(130, newer)).isEqualTo(new Written(134, 2));
+        assertThat(WayBackGroup.writtenAtMost(130, older)).isEqualTo(new Written(134, 0));
     }
 }
