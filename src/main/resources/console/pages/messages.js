@@ -14,7 +14,7 @@ import { Menu } from '../components/Menu.js';
 import { Page } from '../components/Page.js';
 import { Timeline } from '../components/Timeline.js';
 import { Badge, ChangeButton, PageHead } from '../components/parts.js';
-import { Failed } from '../components/states.js';
+import { Failed, Incomplete } from '../components/states.js';
 import { messagesHref } from './links.js';
 import { MessageDetail } from './message-detail.js';
 import { MessageList, placeOf } from './message-list.js';
@@ -125,6 +125,6 @@ function Volume({ topic, query, onChoose }) {
   const load = useLoad((signal) => get(path`/admin/topics/${topic}/timeline`, { buckets: 120 }, signal), [topic], { everyMs: TIMELINE_MS });
   const found = load.value;
   if (!found?.records.length || found.first_ms === found.last_ms) return null;
-  return html`<${Timeline} label="Records of ${topic}" fromMs=${found.from_ms} stepMs=${found.bucket_ms} counts=${found.records}
+  return html`<${Incomplete} unanswered=${found.unanswered} what="Records" /><${Timeline} label="Records of ${topic}" fromMs=${found.from_ms} stepMs=${found.bucket_ms} counts=${found.records}
     chosen=${[timeOf(query.from), timeOf(query.to)]} onChoose=${onChoose} />`;
 }

@@ -17,8 +17,8 @@ const COLUMNS = [
 ];
 
 /** How far a table is behind its topic, or what keeps it. */
-export const standing = ({ lag_records: records, lag_ms: ms, trouble }) => (trouble ? html`<${Badge} tone="bad" title=${trouble}>does not go on<//>`
-  : records > 0 ? `${plural(records, 'record')}, ${duration(ms)}` : html`<span class="quiet">nothing</span>`);
+export const standing = ({ lag_records: records, lag_known: known, lag_ms: ms, trouble }) => (trouble ? html`<${Badge} tone="bad" title=${trouble}>does not go on<//>`
+  : records > 0 ? `${plural(records, 'record')}, ${duration(ms)}` : html`<span class="quiet">${known === false ? 'unknown' : 'nothing'}</span>`);
 
 /** Topics that are tables as well. */
 export default function TablesPage() {

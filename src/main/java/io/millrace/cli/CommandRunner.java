@@ -199,13 +199,14 @@ public final class CommandRunner {
 
     private int failed(Exception e, CommandSpec command) {
         console.flush();
-        CommandFailure failure = ClientConfigErrors.explain(e, command);
-        command.mixins().values().stream()
+        // A lost quorum explains a timeout, so the general advice about connection settings does not apply.
+        CommandFailure failure = command.mixins().values().stream()
                 .map(CommandSpec::userObject)
                 .filter(ClientOptions.class::isInstance)
                 .findFirst()
                 .flatMap(client -> QuorumProbe.explain(e, (ClientOptions) client))
-                .ifPresent(this::complain);
+                .map(CommandFailure::failed)
+                .orElseGet(() -> ClientConfigErrors.explain(e, command));
         complain(failure.lines().get(0));
         failure.lines().stream().skip(1).forEach(console::note);
         if (root.debug()) {

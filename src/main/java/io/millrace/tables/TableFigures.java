@@ -28,7 +28,10 @@ public final class TableFigures implements FigureSource {
                 .limit(maxSeries)
                 .toList();
         out.gauge("millrace_table_records_behind", "Records that a topic has and its table has not");
-        shown.forEach(table -> out.sample(table.lagRecords(), "topic", table.table()));
+        // An unknown lag is exported only as a lower bound, never as 0.
+        shown.stream()
+                .filter(table -> table.lagKnown() || table.lagRecords() > 0)
+                .forEach(table -> out.sample(table.lagRecords(), "topic", table.table()));
         out.gauge("millrace_table_seconds_behind", "Time since a table had everything that its topic has");
         shown.forEach(table -> out.sample(table.lagMs() / 1e3, "topic", table.table()));
     }

@@ -9,12 +9,14 @@ import java.util.Optional;
  *
  * @param table name of the topic
  * @param lagRecords offsets that it has not
+ * @param lagKnown false before the first comparison with the topic and while it fails; the lag is then a lower bound
  * @param lagMs how long it has been behind
  * @param maxLagMs how long it may be behind by its settings
  * @param trouble why it does not go on, as a sentence; empty when all is well
  */
-public record TableStanding(String table, long lagRecords, long lagMs, long maxLagMs, String trouble) {
-    public static final TableStanding UNKNOWN = new TableStanding("", 0, 0, 0, "");
+public record TableStanding(
+        String table, long lagRecords, boolean lagKnown, long lagMs, long maxLagMs, String trouble) {
+    public static final TableStanding UNKNOWN = new TableStanding("", 0, false, 0, 0, "");
 
     /** Reading and writing takes its time; below this nobody is told. */
     private static final long LEAST_MS = 60_000;

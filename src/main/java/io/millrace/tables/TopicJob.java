@@ -146,6 +146,7 @@ final class TopicJob {
         return new TableStanding(
                 topic.name(),
                 lagRecords + open.records(),
+                trouble.isEmpty(),
                 Math.max(lagMs(nowNanos), openMs),
                 settings.maxLagMs(),
                 isHeld ? open.sentence(nowNanos) : trouble);

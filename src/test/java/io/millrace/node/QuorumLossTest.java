@@ -2,6 +2,10 @@ package io.millrace.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.millrace.cli.CommandRunner;
+import io.millrace.cli.terminal.CapturedConsole;
+import io.millrace.cli.terminal.ExitCode;
+import io.millrace.common.SystemClock;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.HttpProbe;
 import io.vertx.core.json.JsonObject;
@@ -81,6 +85,8 @@ class QuorumLossTest {
                     () -> assertThat(fields(
                                     http.get("/admin/topics?sort=records").json(), "topics", "records"))
                             .containsExactly(null, 30));
+            assertThat(http.get("/admin/topics/single/timeline").json().getJsonArray("unanswered"))
+                    .containsExactly(3);
             assertThat(http.get("/admin/health").json().getJsonArray("unanswered"))
                     .containsExactly(3);
             JsonObject groups = http.get("/admin/groups").json();
@@ -99,6 +105,59 @@ class QuorumLossTest {
                     .contains("millrace_quorum 1.0\n", "kafka_consumergroup_members{")
                     .doesNotContain("kafka_consumergroup_lag_sum{");
         }
+    }
+
+    @Test
+    void listsOfTablesAndTheLagOfATableAreUnknownWhileTheirNodesAreDown(@TempDir Path dir) throws Exception {
+        try (ThreeHttpNodes nodes = new ThreeHttpNodes(dir)) {
+            HttpProbe http = nodes.http(0);
+            String status = "cluster status -b " + nodes.bootstrap();
+            nodes.createTopic("single", 3, 1);
+            run("topic alter single -c table.enable=true -b " + nodes.bootstrap(), ExitCode.OK);
+            Await.until(
+                    "its lag is known", () -> http.get("/admin/tables").body().contains("\"lag_known\":true"));
+            run(status + " --check", ExitCode.OK);
+
+            nodes.stop(3);
+
+            Await.until(
+                    "its comparison has failed",
+                    () -> fields(http.get("/admin/tables").json(), "tables", "trouble").stream()
+                            .anyMatch(trouble -> !trouble.equals("")));
+            assertThat(fields(http.get("/admin/tables").json(), "tables", "lag_known"))
+                    .containsExactly(false);
+            nodes.http
+                    .subList(0, 2)
+                    .forEach(node ->
+                            assertThat(node.get("/metrics").body()).doesNotContain("millrace_table_records_behind{"));
+            run(status, ExitCode.OK);
+            run(status + " --check", ExitCode.FAILED);
+
+            nodes.crashWithoutQuorum();
+            nodes.stop(2);
+
+            assertThat(http.get("/iceberg/v1/namespaces/topics/tables").status())
+                    .isEqualTo(503);
+            assertThat(run("table list --http " + http.uri().getAuthority(), ExitCode.FAILED))
+                    .contains("may be incomplete");
+            assertThat(run("topic create late --timeout 2s -b " + nodes.bootstrap(), ExitCode.FAILED))
+                    .contains("No quorum")
+                    .doesNotContain("TLS");
+        }
+    }
+
+    /** Runs a command, and returns its error output. */
+    private static String run(String line, int expectedExitCode) {
+        CapturedConsole console = new CapturedConsole("");
+        int exitCode = new CommandRunner(
+                        console.console(),
+                        request -> {
+                            throw new AssertionError("no node is to be started");
+                        },
+                        SystemClock.INSTANCE)
+                .run(line.split(" "));
+        assertThat(exitCode).as(console.out() + console.err()).isEqualTo(expectedExitCode);
+        return console.err();
     }
 
     private static List<Object> fields(JsonObject response, String list, String field) {

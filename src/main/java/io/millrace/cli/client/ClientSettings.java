@@ -7,6 +7,7 @@ import io.millrace.cli.terminal.Console;
 import io.millrace.common.text.Blanks;
 import io.millrace.common.text.LostBackslashes;
 import io.millrace.common.text.PropertiesFile;
+import io.millrace.common.text.UnreadableTextException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -33,8 +34,10 @@ final class ClientSettings {
             LostBackslashes.remark(file).ifPresent(Console.system()::note);
             return meant(PropertiesFile.read(file));
         } catch (IOException e) {
-            throw CommandFailure.failed(
-                    "The client settings in " + file + " cannot be read: " + ClientErrors.reason(e), e);
+            String message = "The client settings in " + file + " cannot be read: " + ClientErrors.reason(e);
+            throw e instanceof UnreadableTextException
+                    ? CommandFailure.usage(message, e)
+                    : CommandFailure.failed(message, e);
         }
     }
 

@@ -27,6 +27,7 @@ import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartitionInfo;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** Shows nodes, controller, the majority of journals, and partitions that are not as they should be. */
 @Command(name = "status", description = "Show nodes, controller, journals and partitions that need attention.")
@@ -37,6 +38,9 @@ final class ClusterStatusCommand implements Callable<Integer> {
     private static final String UNKNOWN = "unknown";
 
     private final Console console;
+
+    @Option(names = "--check", description = "Exit with 1 if the cluster has no quorum or a partition has no leader.")
+    private boolean check;
 
     @Mixin
     private ClientOptions client = new ClientOptions();
@@ -67,10 +71,10 @@ final class ClusterStatusCommand implements Callable<Integer> {
                     + (stale ? UNKNOWN : cluster.controller().get().idString()));
             nodes(nodes, answering, described, stale).print(console);
             console.line(journals(answering, quorum));
-            partitions(described, stale);
+            boolean available = partitions(described, stale);
             disks(admin.describeLogDirs(answering).allDescriptions().get());
+            return check && !available ? ExitCode.FAILED : ExitCode.OK;
         }
-        return ExitCode.OK;
     }
 
     private static Table nodes(
@@ -136,7 +140,8 @@ final class ClusterStatusCommand implements Callable<Integer> {
                         .formatted(voters, voters / 2 - 1, Wording.count(voters - 1, "node"), voters + 1, voters / 2);
     }
 
-    private void partitions(Collection<TopicDescription> topics, boolean stale) {
+    /** Returns whether every partition is known to have a leader. */
+    private boolean partitions(Collection<TopicDescription> topics, boolean stale) {
         List<String> offline = new ArrayList<>();
         List<String> underReplicated = new ArrayList<>();
         int count = 0;
@@ -154,12 +159,13 @@ final class ClusterStatusCommand implements Callable<Integer> {
         if (stale) {
             console.line(
                     Wording.count(count, "partition") + ", unknown how many are without a leader or under-replicated");
-            return;
+            return false;
         }
         console.line("%s, %d without a leader, %d under-replicated"
                 .formatted(Wording.count(count, "partition"), offline.size(), underReplicated.size()));
         list("without a leader", offline);
         list("under-replicated", underReplicated);
+        return offline.isEmpty();
     }
 
     private void list(String what, List<String> names) {

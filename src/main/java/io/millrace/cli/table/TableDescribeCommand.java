@@ -69,9 +69,10 @@ final class TableDescribeCommand implements Callable<Integer> {
     /** A table that does not go on may not know how far it is behind. */
     private static String behind(JsonObject table) {
         long records = table.getLong("lag_records");
-        return records == 0 && !table.getString("trouble").isEmpty()
+        boolean known = table.getBoolean("lag_known", table.getString("trouble").isEmpty());
+        return records == 0 && !known
                 ? "."
-                : "; " + Wording.count(records, "record") + " behind the topic.";
+                : (known ? "; " : "; at least ") + Wording.count(records, "record") + " behind the topic.";
     }
 
     private void rejected(JsonObject table) {

@@ -1,6 +1,7 @@
 package io.millrace.cli.table;
 
 import io.millrace.cli.client.NodeOptions;
+import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.cli.terminal.Table;
@@ -26,7 +27,8 @@ final class TableListCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         Table table = new Table("table", "rows", "size", "files", "rejected", "records behind");
-        List<JsonObject> found = options.node().ask("/admin/tables").getJsonArray("tables").stream()
+        JsonObject response = options.node().ask("/admin/tables");
+        List<JsonObject> found = response.getJsonArray("tables").stream()
                 .map(JsonObject.class::cast)
                 .toList();
         found.forEach(one -> table.row(
@@ -35,11 +37,24 @@ final class TableListCommand implements Callable<Integer> {
                 Wording.bytes(one.getLong("bytes")),
                 one.getLong("files"),
                 one.getLong("rejected"),
-                one.getLong("lag_records")));
+                recordsBehind(one)));
         table.print(console);
         found.stream()
                 .filter(one -> !one.getString("trouble").isEmpty())
                 .forEach(one -> console.note(one.getString("name") + " does not go on: " + one.getString("trouble")));
+        if (!response.getJsonArray("unanswered").isEmpty()) {
+            throw CommandFailure.failed("The list may be incomplete: brokers "
+                    + response.getJsonArray("unanswered").encode()
+                    + " are down or did not respond. See 'millrace cluster status'.");
+        }
         return ExitCode.OK;
+    }
+
+    private static Object recordsBehind(JsonObject table) {
+        long records = table.getLong("lag_records");
+        if (table.getBoolean("lag_known", true)) {
+            return records;
+        }
+        return records == 0 ? "unknown" : "at least " + records;
     }
 }

@@ -63,7 +63,7 @@ final class GroupList {
 
         static Row of(
                 ListedGroup group, @Nullable GroupSummary summary, UnavailablePartitions unavailable, Rights rights) {
-            boolean unknown = summary != null && unavailable.affect(summary, rights::seeTopic);
+            boolean unknown = summary != null && (!summary.hasLag() || unavailable.affect(summary, rights::seeTopic));
             return summary == null
                     ? new Row(group.groupId(), group.state(), group.type(), group.protocolType(), null, null, null)
                     : new Row(

@@ -3,7 +3,6 @@ package io.millrace.http.admin;
 import static io.millrace.http.Needs.onTopic;
 import static io.millrace.security.access.Operation.DESCRIBE;
 
-import io.millrace.cluster.PartitionRegistration;
 import io.millrace.cluster.TopicRegistration;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
@@ -15,7 +14,6 @@ import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 
 /**
@@ -51,19 +49,10 @@ public final class TimelineResource {
         routes.get("/admin/topics/{topic}/timeline", onTopic(DESCRIBE), this::timeline, "from", "to", "buckets");
     }
 
-    private static List<Integer> leaders(TopicRegistration topic) {
-        return topic.partitions().stream()
-                .filter(PartitionRegistration::hasLeader)
-                .map(PartitionRegistration::leader)
-                .distinct()
-                .sorted()
-                .toList();
-    }
-
     private Future<ApiReply> timeline(ApiRequest request) {
         TopicRegistration topic = views.topic(request);
         int buckets = (int) request.queryNumber("buckets", BUCKETS, 1, MAX_BUCKETS);
-        return nodes.ask(SPAN_HERE, request, leaders(topic)).compose(spans -> {
+        return nodes.askLeadersOf(SPAN_HERE, request, topic).compose(spans -> {
             if (spans.found().isEmpty()) {
                 return Future.succeededFuture(ApiReply.json(
                         new JsonObject().put("records", new JsonArray()).put("unanswered", spans.unanswered())));
@@ -92,7 +81,7 @@ public final class TimelineResource {
         query.put("buckets", Integer.toString(buckets));
         ApiRequest question = new ApiRequest(
                 request.method(), request.target(), request.path(), query, request.headers(), request.body());
-        return nodes.ask(COUNT_HERE, question, leaders(topic)).map(answers -> {
+        return nodes.askLeadersOf(COUNT_HERE, question, topic).map(answers -> {
             long[] sum = new long[buckets];
             for (JsonObject node : answers.found()) {
                 JsonArray records = node.getJsonArray("records");

@@ -3,6 +3,7 @@ package io.millrace.http.cluster;
 import io.millrace.cluster.BrokerRegistration;
 import io.millrace.cluster.ClusterImage;
 import io.millrace.cluster.ClusterView;
+import io.millrace.cluster.PartitionRegistration;
 import io.millrace.cluster.TopicRegistration;
 import io.millrace.http.ApiHandler;
 import io.millrace.http.ApiReply;
@@ -103,10 +104,24 @@ public final class EveryNode {
         return ask(name, request)
                 .map(answers -> answers.without(Stream.of(topics)
                         .flatMap(topic -> image.topic(topic).stream())
-                        .flatMap(topic -> topic.partitions().stream())
-                        .filter(partition -> !partition.hasLeader())
-                        .flatMap(partition ->
-                                (partition.isr().isEmpty() ? partition.replicas() : partition.isr()).stream())));
+                        .flatMap(EveryNode::holdersOfOffline)));
+    }
+
+    /** Queries only the leaders of a topic. The nodes that hold one of its offline partitions count as unanswered. */
+    public Future<Answers> askLeadersOf(String name, ApiRequest request, TopicRegistration topic) {
+        List<Integer> leaders = topic.partitions().stream()
+                .filter(PartitionRegistration::hasLeader)
+                .map(PartitionRegistration::leader)
+                .distinct()
+                .sorted()
+                .toList();
+        return ask(name, request, leaders).map(answers -> answers.without(holdersOfOffline(topic)));
+    }
+
+    private static Stream<Integer> holdersOfOffline(TopicRegistration topic) {
+        return topic.partitions().stream()
+                .filter(partition -> !partition.hasLeader())
+                .flatMap(partition -> (partition.isr().isEmpty() ? partition.replicas() : partition.isr()).stream());
     }
 
     /** Asks some nodes. */

@@ -98,9 +98,10 @@ public final class GroupWatchResource {
 
     /** Whether the leader of every partition with a committed offset has responded, so that the sum of their lags is the group's lag. */
     public static boolean isLagKnown(GroupLag look) {
-        return look.partitions().stream()
-                .allMatch(partition ->
-                        partition.committed().isEmpty() || partition.lag().isPresent());
+        return look.hasLag()
+                && look.partitions().stream()
+                        .allMatch(partition -> partition.committed().isEmpty()
+                                || partition.lag().isPresent());
     }
 
     private static JsonObject json(GroupLag look) {

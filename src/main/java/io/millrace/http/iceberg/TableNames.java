@@ -1,6 +1,7 @@
 package io.millrace.http.iceberg;
 
 import io.millrace.cluster.ClusterView;
+import io.millrace.cluster.InternalTopics;
 import io.millrace.config.TableSettings;
 import io.millrace.coordinator.table.TopicTable;
 import io.millrace.http.ApiRequest;
@@ -101,7 +102,7 @@ final class TableNames {
         if (isRejected || !name.endsWith(TopicTable.REJECTED) || isWanted(name)) {
             return Future.succeededFuture(new Meant(name, isRejected));
         }
-        return nodes.ask(list, request)
+        return all(request)
                 .map(answers -> own(answers.found()).contains(name)
                         ? new Meant(name, false)
                         : new Meant(name.substring(0, name.length() - TopicTable.REJECTED.length()), true));
@@ -134,7 +135,7 @@ final class TableNames {
     /** The names of one namespace that somebody may see. */
     Future<List<String>> in(ApiRequest request) {
         boolean isRejected = namespace(request, ProblemCode.NAMESPACE_NOT_FOUND).equals(REJECTED);
-        return nodes.ask(list, request).map(answers -> {
+        return all(request).map(answers -> {
             Set<String> own = own(answers.found());
             return answers.found().stream()
                     .filter(table -> request.rights().seeTopic(table.getString("topic")))
@@ -144,6 +145,23 @@ final class TableNames {
                     .sorted()
                     .toList();
         });
+    }
+
+    /** The Iceberg protocol has no partial list, and an engine takes a table that is not listed for dropped. */
+    private Future<EveryNode.Answers> all(ApiRequest request) {
+        return nodes.ask(list, request)
+                .compose(answers -> cluster.image()
+                                .topic(InternalTopics.TABLES)
+                                .map(answers::cover)
+                                .orElse(true)
+                        ? Future.succeededFuture(answers)
+                        : Future.failedFuture(noCoordinator()));
+    }
+
+    static RequestRefused noCoordinator() {
+        return new RequestRefused(
+                ProblemCode.NO_COORDINATOR,
+                "A table coordinator is down or did not respond. See 'millrace cluster status'.");
     }
 
     private static Set<String> own(List<JsonObject> tables) {

@@ -1,6 +1,7 @@
 package io.millrace.http.iceberg;
 
 import io.millrace.cluster.ClusterView;
+import io.millrace.cluster.InternalTopics;
 import io.millrace.cluster.TopicRegistration;
 import io.millrace.config.TableSettings;
 import io.millrace.coordinator.table.TopicTable;
@@ -81,11 +82,11 @@ public final class TableResource {
         String why = cluster.image().topic(table.topic()).isPresent()
                 ? "table.enable is not true for its topic"
                 : "its topic was deleted";
-        return new TableStanding(table.head().name(), 0, 0, 0, why);
+        return new TableStanding(table.head().name(), 0, false, 0, 0, why);
     }
 
     private Future<ApiReply> list(ApiRequest request) {
-        return nodes.ask(LIST, request).map(answers -> {
+        return nodes.askLeaders(LIST, request, InternalTopics.TABLES).map(answers -> {
             JsonArray lines = new JsonArray();
             answers.found().stream()
                     .filter(line -> request.rights().seeTopic(line.getString("name")))
@@ -111,7 +112,10 @@ public final class TableResource {
                         .map(Problems::valueOf)
                         .compose(found -> deed.with(found.orElseThrow(() -> missing(request)), request)));
         return request -> tables.leader(request.pathParameter("topic")).isEmpty()
-                ? Future.failedFuture(missing(request))
+                ? Future.failedFuture(
+                        cluster.image().topic(InternalTopics.TABLES).isPresent()
+                                ? TableNames.noCoordinator()
+                                : missing(request))
                 : handler.handle(request);
     }
 

@@ -35,6 +35,7 @@ final class TableView {
                 .put("files", table.rows().currentFiles().size())
                 .put("rejected", sum(table.rejected(), DataFile::rowCount))
                 .put("lag_records", standing.lagRecords())
+                .put("lag_known", standing.lagKnown())
                 .put("lag_ms", standing.lagMs())
                 .put("lost_records", table.head().lostOffsets())
                 .put("trouble", standing.trouble())

@@ -90,14 +90,9 @@ public final class StoredTopicResource {
 
     private Future<ApiReply> stored(ApiRequest request) {
         TopicRegistration topic = views.topic(request);
-        List<Integer> leaders = topic.partitions().stream()
-                .filter(PartitionRegistration::hasLeader)
-                .map(PartitionRegistration::leader)
-                .distinct()
-                .sorted()
-                .toList();
         boolean toldWhy = request.rights().have(Right.onCluster(DESCRIBE)); // It names the store and its bucket.
-        Future<JsonObject> stored = nodes.ask(HERE, request, leaders).map(answers -> toJson(topic, answers, toldWhy));
+        Future<JsonObject> stored =
+                nodes.askLeadersOf(HERE, request, topic).map(answers -> toJson(topic, answers, toldWhy));
         Optional<RemoteStoreConfig> prices = configs.effective().remoteStore();
         if (!toldWhy || prices.isEmpty()) {
             return stored.map(ApiReply::json);

@@ -87,7 +87,7 @@ public final class GroupFigures implements FigureSource {
         topics.forEach(one -> out.sample(one.committed(), "consumergroup", one.groupId(), "topic", one.topic()));
         out.gauge("kafka_consumergroup_lag_seconds_max", "Age of the oldest record that a group has not consumed");
         groups.stream()
-                .filter(group -> !unknown.affect(group, topic -> true))
+                .filter(group -> group.hasLag() && !unknown.affect(group, topic -> true))
                 .forEach(group -> out.sample(group.lagMs(topic -> true) / 1e3, "consumergroup", group.groupId()));
         out.gauge("kafka_consumergroup_members", "Members of a group");
         groups.forEach(group -> out.sample(group.members(), "consumergroup", group.groupId()));

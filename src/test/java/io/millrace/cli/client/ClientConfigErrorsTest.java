@@ -141,6 +141,12 @@ class ClientConfigErrorsTest {
                 .isEqualTo(ExitCode.OK);
     }
 
+    @Test
+    void takesAMalformedEscapeForAUsageError() throws Exception {
+        assertThat(run("ssl.truststore.location=C:\\" + "users", "topic list")).isEqualTo(ExitCode.USAGE);
+        assertThat(console.err()).contains("write two backslashes");
+    }
+
     private void assertInvalid(String key, int exitCode) {
         assertThat(console.err())
                 .contains("Invalid " + key + " in " + file + ": ")

@@ -41,6 +41,11 @@ public record GroupLag(GroupView view, List<PartitionLag> partitions, long looke
         return view.groupId();
     }
 
+    /** As {@link GroupSummary#hasLag()}. */
+    public boolean hasLag() {
+        return GroupSummary.hasLag(view.type());
+    }
+
     /** Records that the group has not consumed, as far as it has committed and logs could be asked. */
     public long lag() {
         return partitions.stream()

@@ -115,6 +115,15 @@ public final class GroupSummary {
         return type;
     }
 
+    /** False for a share group, which commits no offsets: only the leaders of its partitions know its lag. */
+    public boolean hasLag() {
+        return hasLag(type);
+    }
+
+    static boolean hasLag(String groupType) {
+        return !groupType.equalsIgnoreCase("share");
+    }
+
     public int members() {
         return members;
     }
