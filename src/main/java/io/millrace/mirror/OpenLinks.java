@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,6 +39,9 @@ public final class OpenLinks implements ImageListener {
     private final Map<String, OpenLink> links = new ConcurrentHashMap<>();
     private volatile Runnable onNews = () -> {};
     private boolean stopped;
+
+    /** Listeners get an image before the cluster view shows it, so a caller of {@link #lookAgain} may still have an older one. */
+    private volatile @Nullable ClusterImage announced;
 
     /**
      * One link, and what comes by it to this node. Thread-safe because the map is concurrent.
@@ -112,6 +116,7 @@ public final class OpenLinks implements ImageListener {
     @SuppressWarnings(
             "ReferenceEquality") // Images share what did not change; comparing all of it would cost more than it saves.
     public Future<Void> onImage(ClusterImage previous, ClusterImage current) {
+        announced = current;
         boolean same = previous.mirrors() == current.mirrors() && previous.topicsById() == current.topicsById();
         boolean none = links.isEmpty() && current.mirrors().links().isEmpty();
         if (same || none) {
@@ -120,7 +125,7 @@ public final class OpenLinks implements ImageListener {
         // Nobody who changes the metadata has to wait until records come from elsewhere.
         context.runOnContext(ignored -> {
             if (!stopped) {
-                follow(current);
+                follow(newest(current));
                 onNews.run();
             }
         });
@@ -131,9 +136,14 @@ public final class OpenLinks implements ImageListener {
     void lookAgain(ClusterImage image) {
         context.runOnContext(ignored -> {
             if (!stopped) {
-                follow(image);
+                follow(newest(image));
             }
         });
+    }
+
+    private ClusterImage newest(ClusterImage image) {
+        ClusterImage last = announced;
+        return last != null && last.version() > image.version() ? last : image;
     }
 
     /** Ends all connections. */
