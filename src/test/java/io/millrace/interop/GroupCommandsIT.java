@@ -126,6 +126,20 @@ class GroupCommandsIT {
             assertThat(plain).containsPattern(orders + " +0 +5 +0").containsPattern(between.name() + " +0");
             assertThat(plain).contains("Moved 2 offsets", "--state delete");
             assertThat(admin.listTopics().names().get()).contains(between.name(), counts.name());
+            assertThat(succeed(
+                            broker,
+                            "group",
+                            "reset-offsets",
+                            group,
+                            "--to",
+                            "earliest",
+                            "--state",
+                            "delete",
+                            "--keep-topic",
+                            counts.name()))
+                    .contains(
+                            "To be deleted for good: " + between.name() + ".",
+                            "hidden from you: " + between.name() + ".");
             String done = succeed(
                     broker, "group", "reset-offsets", group, "--to", "earliest", "--state", "delete", "--execute");
             assertThat(done)

@@ -45,7 +45,7 @@ final class GroupDeleteCommand implements Callable<Integer> {
             for (ConsumerGroupDescription group : groups.describe(groupIds).values()) {
                 int offsets = groups.committed(group.groupId()).size();
                 plan.add("  " + group.groupId() + ": " + Wording.count(offsets, "committed offset"));
-                StreamsState kept = StreamsState.of(group.groupId(), groups.admin());
+                StreamsState kept = StreamsState.of(group.groupId(), List.of(), groups.admin());
                 if (!kept.isEmpty()) {
                     plan.add(
                             "    The states of this application stay, in " + Wording.names(kept.topics())

@@ -81,6 +81,13 @@ final class GroupResetOffsetsCommand implements Callable<Integer> {
                     "For an application of Kafka Streams: whether its states stay, and records that it reads again count twice, or go with its internal topics.")
     private Optional<State> state = Optional.empty();
 
+    @Option(
+            names = "--keep-topic",
+            paramLabel = "topic",
+            split = ",",
+            description = "With --state: a topic that belongs to another application.")
+    private List<String> keptTopics = List.of();
+
     @Option(names = "--execute", description = "Carry the plan out.")
     private boolean execute;
 
@@ -95,8 +102,9 @@ final class GroupResetOffsetsCommand implements Callable<Integer> {
         try (Groups groups = Groups.connect(client)) {
             requireNoMembers(groups);
             SortedMap<TopicPartition, OffsetAndMetadata> committed = groups.committed(groupId);
-            Optional<StreamsState> streams =
-                    state.isPresent() ? Optional.of(StreamsState.of(groupId, groups.admin())) : Optional.empty();
+            Optional<StreamsState> streams = state.isPresent()
+                    ? Optional.of(StreamsState.of(groupId, keptTopics, groups.admin()))
+                    : Optional.empty();
             List<String> internal = streams.map(StreamsState::topics).orElse(List.of());
             Optional<StreamsState> toDelete = streams.filter(any -> state.equals(Optional.of(State.DELETE)));
             List<TopicPartition> partitions = topics.isEmpty()

@@ -1,5 +1,6 @@
 package io.millrace.cli.group;
 
+import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Wording;
 import io.millrace.common.text.ApplicationTopics;
 import java.util.ArrayList;
@@ -15,24 +16,36 @@ import org.apache.kafka.clients.admin.GroupListing;
  * The internal topics of a Kafka Streams application. Confined to its command.
  *
  * @param foreign topics that are named like its own but may belong to another application; they are never deleted
+ * @param byName whether only their names show that the topics are its own
  */
-record StreamsState(String application, List<String> topics, List<String> foreign, Admin admin) {
+record StreamsState(String application, List<String> topics, List<String> foreign, boolean byName, Admin admin) {
     /** The topology of a streams group names its topics. A classic group has none, so its topics are found by name. */
-    static StreamsState of(String groupId, Admin admin) throws InterruptedException, ExecutionException {
+    static StreamsState of(String groupId, List<String> kept, Admin admin)
+            throws InterruptedException, ExecutionException {
         List<String> named = namedLike(groupId, admin);
         List<String> own = new ArrayList<>(named);
+        for (String topic : kept) {
+            if (!named.contains(topic)) {
+                throw CommandFailure.usage(
+                        "--keep-topic " + topic + " is not among the topics that are named after " + groupId + ".");
+            }
+        }
+        own.removeAll(kept);
+        boolean byName = false;
         if (!named.isEmpty()) {
             Optional<Set<String>> topology = new StreamsGroups(admin).internalTopics(groupId);
             if (topology.isPresent()) {
                 own.retainAll(topology.get());
             } else {
                 own.removeAll(ofOtherGroups(groupId, named, admin));
+                byName = true;
             }
         }
         return new StreamsState(
                 groupId,
                 own,
                 named.stream().filter(topic -> !own.contains(topic)).toList(),
+                byName,
                 admin);
     }
 
@@ -66,10 +79,22 @@ record StreamsState(String application, List<String> topics, List<String> foreig
                 topics.isEmpty()
                         ? List.of(application + " has no internal topics that could be deleted.")
                         : List.of("To be deleted for good: " + String.join(", ", topics) + ".", localState()));
+        List<String> ambiguous =
+                topics.stream().filter(topic -> byName && fitsLongerId(topic)).toList();
+        if (!ambiguous.isEmpty()) {
+            plan.add(
+                    "Warning: these names also fit an application with a longer ID whose group has expired or is hidden from you: "
+                            + String.join(", ", ambiguous) + ". Exclude its topics with --keep-topic.");
+        }
         if (!foreign.isEmpty()) {
             plan.add("Not deleted, because they may belong to another application: " + Wording.names(foreign) + ".");
         }
         return plan;
+    }
+
+    private boolean fitsLongerId(String topic) {
+        String longer = topic.substring(0, topic.indexOf('-', application.length() + 1));
+        return !longer.matches(".*-(COGROUP)?K(STREAM|TABLE)") && ApplicationTopics.isOf(longer, topic);
     }
 
     /** Deletes them, and says what is left to do. */
