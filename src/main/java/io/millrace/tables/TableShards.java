@@ -18,6 +18,7 @@ import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Finds the coordinator of a table: by the name of its topic, which one node leads. Thread-safe because it has no state of its own. */
@@ -60,6 +61,13 @@ public final class TableShards {
 
     boolean isLedHere(String topic) {
         return leader(topic).filter(leader -> leader == nodeId).isPresent();
+    }
+
+    /** Whether these include every shard that this node leads. */
+    boolean ledHereAreAmong(Set<Integer> loaded) {
+        return cluster.image().topic(InternalTopics.TABLES).stream()
+                .flatMap(tables -> tables.partitions().stream())
+                .allMatch(shard -> shard.leader() != nodeId || loaded.contains(shard.partition()));
     }
 
     /** Has the coordinator of a topic's table decide, where this node is that. */

@@ -44,10 +44,21 @@ public final class Tables {
         return shards.leader(topic);
     }
 
-    /** All tables that this node coordinates. */
+    /** All tables that this node coordinates. Waits a moment for a coordinator that is reading its log, then fails. */
     public Future<List<TopicTable>> all() {
-        return shards.tables()
-                .map(found -> found.values().stream().flatMap(List::stream).toList());
+        return all(LOADING_ROUNDS);
+    }
+
+    private Future<List<TopicTable>> all(int rounds) {
+        return shards.tables().compose(found -> {
+            if (shards.ledHereAreAmong(found.keySet())) {
+                return Future.succeededFuture(
+                        found.values().stream().flatMap(List::stream).toList());
+            }
+            return rounds > 0
+                    ? vertx.timer(LOADING_ROUND_MS, TimeUnit.MILLISECONDS).compose(later -> all(rounds - 1))
+                    : Future.failedFuture(new TableTrouble("This node has not loaded all of its tables yet."));
+        });
     }
 
     /** Makes room for the first table of the cluster, where there is none yet. */

@@ -140,7 +140,7 @@ class QuorumLossTest {
                     .isEqualTo(503);
             assertThat(run("table list --http " + http.uri().getAuthority(), ExitCode.FAILED))
                     .contains("may be incomplete");
-            assertThat(run("topic create late --timeout 2s -b " + nodes.bootstrap(), ExitCode.FAILED))
+            assertThat(run("group describe late --timeout 2 -b " + nodes.bootstrap(), ExitCode.FAILED))
                     .contains("No quorum")
                     .doesNotContain("TLS");
         }
