@@ -7,6 +7,7 @@ import io.millrace.mirror.compare.OffsetRange;
 import io.millrace.mirror.compare.QuietPeriod;
 import io.millrace.mirror.compare.RecordChecksum;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -58,6 +59,7 @@ record BackVerifier(BackTopics topics, Map<String, Object> settingsHere, Map<Str
     List<Difference> verify(WayBack back, BackTopics.Found found, Set<Check> skipped)
             throws ExecutionException, InterruptedException {
         List<Difference> differences = new ArrayList<>(records(back, found.partitions()));
+        differences.addAll(committedOnlyThere(back, found.partitions()));
         differences.addAll(onlyThere(found, skipped));
         if (!skipped.contains(Check.TOPICS)) {
             differences.addAll(onlyHere(found));
@@ -100,6 +102,31 @@ record BackVerifier(BackTopics topics, Map<String, Object> settingsHere, Map<Str
             }
         }
         return differences;
+    }
+
+    /** Finds a transaction that the cut-over aborted here and the other cluster committed, among the last offsets that both share. */
+    private List<Difference> committedOnlyThere(WayBack back, Set<TopicPartition> partitions)
+            throws ExecutionException, InterruptedException {
+        Map<TopicPartition, Long> cutOvers =
+                partitions.stream().collect(Collectors.toMap(partition -> partition, back::cutOver));
+        Map<TopicPartition, OffsetRange> ranges = tailRanges(topics.here(), cutOvers, partition -> 0);
+        Map<TopicPartition, List<RecordChecksum>> aborted =
+                LastRecords.read(settingsHere, ranges, IsolationLevel.READ_UNCOMMITTED);
+        LastRecords.read(settingsHere, ranges, IsolationLevel.READ_COMMITTED)
+                .forEach((partition, committed) ->
+                        Objects.requireNonNull(aborted.get(partition)).removeAll(committed));
+        cutOvers.keySet()
+                .removeIf(
+                        partition -> aborted.getOrDefault(partition, List.of()).isEmpty());
+        if (cutOvers.isEmpty()) {
+            return List.of();
+        }
+        return tails(topics.there(), settingsThere, cutOvers, partition -> 0).entrySet().stream()
+                .filter(tail -> !Collections.disjoint(tail.getValue(), aborted.getOrDefault(tail.getKey(), List.of())))
+                .map(tail -> Difference.different(
+                        Check.RECORDS,
+                        "A transaction in " + tail.getKey() + " was aborted here and committed at the other cluster."))
+                .toList();
     }
 
     private static RecordChecksum last(List<RecordChecksum> records) {
@@ -200,13 +227,19 @@ record BackVerifier(BackTopics topics, Map<String, Object> settingsHere, Map<Str
             Map<TopicPartition, Long> ends,
             ToLongFunction<TopicPartition> first)
             throws ExecutionException, InterruptedException {
+        return LastRecords.read(settings, tailRanges(admin, ends, first), IsolationLevel.READ_COMMITTED);
+    }
+
+    private static Map<TopicPartition, OffsetRange> tailRanges(
+            Admin admin, Map<TopicPartition, Long> ends, ToLongFunction<TopicPartition> first)
+            throws ExecutionException, InterruptedException {
         Map<TopicPartition, OffsetRange> ranges = new HashMap<>();
         offsets(admin, ends.keySet(), OffsetSpec.earliest(), IsolationLevel.READ_UNCOMMITTED)
                 .forEach((partition, start) -> ranges.put(
                         partition,
                         OffsetRange.tail(
                                 Math.max(start, first.applyAsLong(partition)), ends.getOrDefault(partition, 0L))));
-        return LastRecords.read(settings, ranges);
+        return ranges;
     }
 
     private static Map<TopicPartition, Long> offsets(

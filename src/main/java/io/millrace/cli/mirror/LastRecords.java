@@ -12,13 +12,14 @@ import java.util.Objects;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.common.utils.Timer;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the last committed records of partitions, and keeps the checksums of their keys and values. Stateless; blocks. */
+/** Reads the last records of partitions, and keeps the checksums of their keys and values. Stateless; blocks. */
 final class LastRecords {
     private static final Duration POLL = Duration.ofMillis(100);
 
@@ -26,12 +27,12 @@ final class LastRecords {
 
     /** Fails with a timeout when nothing can be read for {@link WayBack#PATIENCE}. */
     static Map<TopicPartition, List<RecordChecksum>> read(
-            Map<String, Object> cluster, Map<TopicPartition, OffsetRange> ranges) {
+            Map<String, Object> cluster, Map<TopicPartition, OffsetRange> ranges, IsolationLevel isolation) {
         Map<TopicPartition, List<RecordChecksum>> read = new HashMap<>();
         ranges.keySet().forEach(partition -> read.put(partition, new ArrayList<>()));
         Map<TopicPartition, OffsetRange> open = new HashMap<>(ranges);
         open.values().removeIf(OffsetRange::isEmpty);
-        try (KafkaConsumer<byte[], byte[]> consumer = WayBack.reader(cluster)) {
+        try (KafkaConsumer<byte[], byte[]> consumer = WayBack.reader(cluster, isolation)) {
             consumer.assign(List.copyOf(open.keySet()));
             open.forEach((partition, range) -> consumer.seek(partition, range.start()));
             Timer timer = Time.SYSTEM.timer(WayBack.PATIENCE);

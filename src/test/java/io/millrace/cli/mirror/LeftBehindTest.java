@@ -60,6 +60,8 @@ class LeftBehindTest {
 
             awaitAlert(both);
             both.verify("").fails("orders-0 has up to 1 records at the source");
+            run(both.west, "mirror back -y --finish --quiet-period 0s --to " + both.east.bootstrap())
+                    .fails("aborted here and committed at the other cluster");
         }
     }
 
