@@ -67,7 +67,8 @@ class FullDiskPagesIT {
                 browser.await(".trouble", "Changes need a majority of the brokers");
                 browser.screenshot("broker-not-ready");
                 browser.open(cluster.node(1).http() + "/console/brokers/2");
-                browser.await(".panel", "Broker 2 does not answer");
+                browser.await("main", "unreachable");
+                browser.await(".panel", "Unknown: without a quorum");
             }
         } finally {
             disk.close();
