@@ -50,6 +50,7 @@ class StartScriptIT {
             start       | 2147483648 |                                     | -Xmx512m -XX:MaxDirectMemorySize=256m                   | G1
             start       | 805306368  |                                     | -Xmx256m -XX:MaxDirectMemorySize=128m                   | G1
             start       | 419430400  |                                     | -Xmx160m -XX:MaxDirectMemorySize=80m                    | G1
+            --log-level info start | max | | -Xmx1024m -XX:MaxDirectMemorySize=512m | G1
             start --dev | max        |                                     | -Xmx256m -XX:MaxDirectMemorySize=128m                   | G1
             version     | max        |                                     | -Xmx256m -XX:MaxDirectMemorySize=128m                   | G1
             start       | max        | MILLRACE_HEAP=6G                    | -Xmx6144m -XX:MaxDirectMemorySize=3072m -XX:+UseG1GC    | Serial
