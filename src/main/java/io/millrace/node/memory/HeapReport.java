@@ -85,7 +85,7 @@ public final class HeapReport implements FigureSource {
                         Amounts.bytes(pressure.liveBytes()), Amounts.bytes(budget.maxHeapBytes()), describeLargest());
     }
 
-    /** The largest accounts in parentheses; empty if none holds much. */
+    /** The largest accounts in parentheses; empty if they do not explain a full heap, as while logs are still loading. */
     String describeLargest() {
         String largest = budget.accounts().stream()
                 .filter(account -> account.usedBytes() > budget.maxHeapBytes() / 50)
@@ -93,7 +93,7 @@ public final class HeapReport implements FigureSource {
                 .limit(3)
                 .map(account -> account.use().description() + ": " + Amounts.bytes(account.usedBytes()))
                 .collect(Collectors.joining("; "));
-        return largest.isEmpty() ? "" : " (" + largest + ")";
+        return largest.isEmpty() || budget.usedBytes() < budget.maxHeapBytes() / 10 ? "" : " (" + largest + ")";
     }
 
     private String describeLimit(HeapAccount account) {

@@ -109,6 +109,15 @@ class HeapPressureTest {
     }
 
     @Test
+    void reportBlamesNoStateThatIsTooSmallToFillTheHeap() {
+        HeapBudget budget = new HeapBudget(64 * MB, Map.of());
+        budget.account(HeapUse.PRODUCERS).add(2 * MB);
+
+        assertThat(new HeapReport(budget, pressure, new ManualClock(0)).describeHeap())
+                .doesNotContain("producer");
+    }
+
+    @Test
     void aSmallHeapRecommendsWhatALargeOneRecorded(@TempDir Path logDir) {
         HeapBudget large = new HeapBudget(4_096 * MB, Map.of());
         large.account(HeapUse.GROUPS).add(1_100 * MB);
