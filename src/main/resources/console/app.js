@@ -1,4 +1,4 @@
-// The console: draws the page that the address names into its frame.
+// Entry point of the console: renders the page for the current URL inside the frame.
 import { render } from './vendor/preact.js';
 import { html } from './lib/html.js';
 import { startKeys } from './lib/keys.js';

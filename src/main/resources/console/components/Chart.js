@@ -13,11 +13,11 @@ const STEPS = {
 const SECONDS = [1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 900, 1800, 3600, 7200, 10800, 21600];
 
 /**
- * A chart over time.
+ * A time series chart.
  *
  * @param series [{label, values, color}] beside `times` (milliseconds); null in values is a gap; color is a custom property
- * @param format makes text of a value, for the axis and the legend
- * @param steps what round numbers are: `bytes` for powers of two, `whole` for what is counted, none for anything
+ * @param format formats a value for the axis and the legend
+ * @param steps axis ticks: `bytes` for powers of two, `whole` for integers, undefined for the default
  */
 export function Chart({ label, times, series, format, steps, height = 190 }) {
   const box = useRef(null);
@@ -49,7 +49,7 @@ export function Chart({ label, times, series, format, steps, height = 190 }) {
       ${shown >= 0 && html`<li style=${{ marginLeft: 'auto' }}><time>${at === null ? 'now' : time(times[shown])}</time></li>`}
     </ul>
     <div class="canvas" style=${{ height: `${height}px` }} ref=${box} role="img" aria-label="${label}: ${newest}">
-      ${times.length < 2 && html`<div class="state quiet">The first points come in a few seconds.</div>`}
+      ${times.length < 2 && html`<div class="state quiet">Collecting data. This takes a few seconds.</div>`}
     </div>
   </figure>`;
 }

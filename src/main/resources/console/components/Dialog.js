@@ -3,8 +3,8 @@ import { html } from '../lib/html.js';
 import { Icon } from './Icon.js';
 
 /**
- * A dialog of the browser's own: it keeps the focus, Esc closes it, and the focus goes back to where it was. Shown as long as it is
- * drawn. With `onSubmit` it is a form.
+ * A native modal dialog: it traps the focus, closes on Esc, and restores the focus when closed. It is open while it is rendered.
+ * With `onSubmit` it is a form.
  */
 export function Dialog({ title, onClose, onSubmit, footer, wide = false, children }) {
   const dialog = useRef(null);
@@ -12,7 +12,7 @@ export function Dialog({ title, onClose, onSubmit, footer, wide = false, childre
   useEffect(() => {
     const shown = dialog.current;
     shown.showModal();
-    return () => shown.close(); // Gives the focus back; one that is only taken away does not.
+    return () => shown.close(); // Restores the focus, which removing the element alone does not.
   }, []);
   const content = html`
     <header><h2 id=${id}>${title}</h2>

@@ -1,27 +1,27 @@
-// Fields of forms: a label, the input, and a line below that explains it or says what is wrong with it.
+// Form fields: a label, the input, and a hint or validation error below it.
 import { useEffect, useId, useRef } from '../vendor/preact-hooks.js';
 import { html } from '../lib/html.js';
 
-/** What is wrong with a number by the bounds of its field; empty when nothing is. */
+/** The validation error for a number field; empty if the value is valid. */
 function numberComplaint({ value = '', min, max, step }) {
   const typed = String(value).trim();
   const number = Number(typed);
   if (typed === '' || ((step === 'any' ? Number.isFinite(number) : Number.isInteger(number)) && number >= (min ?? -Infinity) && number <= (max ?? Infinity))) return '';
   const bounds = max !== undefined ? ` between ${min ?? 0} and ${max}` : min !== undefined ? ` of at least ${min}` : '';
-  return `This has to be a ${step === 'any' ? '' : 'whole '}number${bounds}.`;
+  return `Enter a ${step === 'any' ? '' : 'whole '}number${bounds}.`;
 }
 
 /**
  * kind: text | number | password | select | area. options of a select: [value, label]. onInput gets the text.
  *
- * A number is typed into a field for texts: one for numbers drops letters without a word, and 1MB would be 1.
+ * Numbers use a text input: a number input silently drops other characters, so 1MB would become 1.
  */
 export function Field({ label, hint, wrong: said, kind = 'text', options, class: name = '', onInput, ...rest }) {
   const id = useId();
   const input = useRef(null);
   const wrong = said || (kind === 'number' ? numberComplaint(rest) : '');
   const below = wrong || hint;
-  useEffect(() => { // No form is sent with it, however one tries.
+  useEffect(() => { // Blocks form submission while the value is invalid.
     if (kind === 'number') input.current.setCustomValidity(wrong || '');
   }, [kind, wrong]);
   const attributes = {
@@ -30,7 +30,7 @@ export function Field({ label, hint, wrong: said, kind = 'text', options, class:
     'aria-invalid': wrong ? 'true' : undefined,
     autocomplete: 'off',
     spellcheck: false,
-    // A program that chooses an option says "input" before the option is chosen, and "change" behind it; people do both at once.
+    // WebDriver fires "input" before the option is selected and "change" after it. For a user, both fire together.
     [kind === 'select' ? 'onChange' : 'onInput']: (event) => onInput(event.currentTarget.value),
     ...rest,
   };

@@ -1,4 +1,4 @@
-// What is wrong, one line each: what, since when, and the one thing to do next.
+// Current problems, one per line: the message, its duration, and the suggested action.
 import { html } from '../lib/html.js';
 import { alertId } from '../lib/alerts.js';
 import { duration } from '../lib/format.js';
@@ -7,9 +7,9 @@ import { nextStep } from '../pages/next-steps.js';
 import { Icon } from './Icon.js';
 
 /** "12 s", "3 min" */
-export const Since = ({ alert: { since } }) => (since ? html`<span class="quiet nowrap">since ${duration(Math.max(1000, Math.floor((Date.now() - since) / 1000) * 1000))}</span>` : null);
+export const Since = ({ alert: { since } }) => (since ? html`<span class="quiet nowrap">for ${duration(Math.max(1000, Math.floor((Date.now() - since) / 1000) * 1000))}</span>` : null);
 
-/** Lines in the order given; those that may pass by themselves are grey. Where one is `here` already, no step leads on. */
+/** Lists alerts in the given order, pending ones in gray. `here` omits the action link, for the page that it would lead to. */
 export function Findings({ label, alerts, here = false }) {
   return html`<ul class="findings" aria-label=${label}>${alerts.map((alert) => {
     const step = !here && nextStep(alert);

@@ -21,17 +21,17 @@ import { Empty } from './states.js';
 import { Toasts } from './Toasts.js';
 import { ZoneMenu } from './ZoneMenu.js';
 
-/** What is around every page. */
+/** The navigation and header around every page. */
 export function Frame() {
   const pathname = useStore(place, (value) => value.pathname);
   const shown = pageAt(pathname);
   const section = NAVIGATION.find(({ name }) => name === shown?.section);
   const crumb = shown?.crumb?.(shown.parameters);
   const [help, setHelp] = useState(false);
-  const [menu, setMenu] = useState(false); // On a phone, where the navigation is in the way otherwise.
-  useStore(zone); // Everything with a time in it is drawn anew.
-  useKey('?', 'Keys', () => setHelp(true));
-  // Whoever follows a link with the keyboard or a screen reader goes on in the page, not behind the link.
+  const [menu, setMenu] = useState(false); // The navigation is collapsed on a phone.
+  useStore(zone); // Renders all timestamps again when the time zone changes.
+  useKey('?', 'Show keyboard shortcuts', () => setHelp(true));
+  // After navigation, move the focus to the new page for keyboard and screen reader users.
   const first = useRef(true);
   useEffect(() => {
     if (!first.current) document.getElementById('page')?.focus({ preventScroll: true });
@@ -43,7 +43,7 @@ export function Frame() {
   }, [crumb, section]);
 
   return html`<div class="frame ${menu ? 'menu-open' : ''}">
-    <a class="skip" href="#page">To the content</a>
+    <a class="skip" href="#page">Skip to content</a>
     <${Side} current=${section} />
     ${menu && html`<div class="veil" onClick=${() => setMenu(false)} />`}
     <${Top} section=${section} crumb=${crumb} onHelp=${() => setHelp(true)} menu=${menu} onMenu=${() => setMenu(!menu)} />
@@ -55,7 +55,7 @@ export function Frame() {
   </div>`;
 }
 
-/** A failure while drawing one page leaves the frame as it is, so that one can go elsewhere. */
+/** Error boundary: if a page fails to render, the navigation keeps working. */
 class Guard extends Component {
   state = { error: null };
 
@@ -69,8 +69,8 @@ class Guard extends Component {
 
   render() {
     if (!this.state.error) return this.props.children;
-    return html`<${Page}><div class="state wrong" role="alert"><strong>This page failed</strong>
-      <p>That is a mistake in the console, not in the broker: ${String(this.state.error.message ?? this.state.error)}</p></div><//>`;
+    return html`<${Page}><div class="state wrong" role="alert"><strong>This page failed to render</strong>
+      <p>This is a bug in the console, not in the broker: ${String(this.state.error.message ?? this.state.error)}</p></div><//>`;
   }
 }
 
@@ -80,25 +80,25 @@ function Side({ current }) {
   const node = useCluster((cluster) => cluster.node.id);
   const alerts = useAlertTally();
   const seesCluster = useSeesCluster();
-  return html`<nav class="side" aria-label="Pages">
-    <${Link} class="brand" href="/" aria-label="Millrace, to the overview"><${Mark} /><span>Millrace</span><//>
+  return html`<nav class="side" aria-label="Main">
+    <${Link} class="brand" href="/" aria-label="Millrace overview"><${Mark} /><span>Millrace</span><//>
     <${Clusters} />
     <div class="nav">
       ${NAVIGATION.filter((entry) => seesCluster || !entry.ofCluster || entry === current).map((entry) => html`<${NavigationLink} key=${entry.name} entry=${entry} current=${entry === current} alerts=${entry.name === 'alerts' ? alerts : 0} />`)}
     </div>
     ${node !== undefined && html`<footer>
-      <span class="cut" title="The node that serves this page">node ${node}${version ? ` · ${version}` : ''}</span>
+      <span class="cut" title="The broker that serves this page">broker ${node}${version ? ` · ${version}` : ''}</span>
       <span class="cut" title=${clusterId}>cluster ${clusterId}</span>
     </footer>`}
   </nav>`;
 }
 
-/** Links to the consoles of other clusters, where there are any; the one whose address this is stands on the button. */
+/** Links to the consoles of other clusters, if any are configured. The button shows the current cluster. */
 function Clusters() {
   const clusters = useCluster((cluster) => cluster.clusters) ?? [];
   if (!clusters.length) return null;
   const here = clusters.find(({ url }) => new URL(url).origin === location.origin);
-  return html`<div class="clusters"><${Menu} label=${here?.name ?? 'Other clusters'} title="Consoles of other clusters">${() =>
+  return html`<div class="clusters"><${Menu} label=${here?.name ?? 'Other clusters'} title="Switch cluster">${() =>
     clusters.map(({ name, url }) => html`<a key=${name} href=${url} aria-current=${url === here?.url ? 'true' : undefined}>${name}<small>${new URL(url).host}</small></a>`)}<//></div>`;
 }
 
@@ -116,28 +116,28 @@ function Mark() {
       <path d="M5 23c3.7 0 3.7-3 7.3-3s3.7 3 7.4 3 3.6-3 7.3-3" opacity=".5" /></g></svg>`;
 }
 
-const CONNECTION = { live: 'live', refused: 'no live figures', connecting: 'connecting', lost: 'connection lost' };
-const THEME = { system: 'as the system has it', light: 'light', dark: 'dark' };
+const CONNECTION = { live: 'live', refused: 'no live metrics', connecting: 'connecting', lost: 'connection lost' };
+const THEME = { system: 'system', light: 'light', dark: 'dark' };
 
 function Top({ section, crumb, onHelp, menu, onMenu }) {
   const connection = useConnection();
   const chosen = useStore(theme);
   return html`<header class="top">
-    <button type="button" class="plain square for-phones" aria-label="Pages" aria-expanded=${menu ? 'true' : 'false'} onClick=${onMenu}><${Icon} name="menu" /></button>
+    <button type="button" class="plain square for-phones" aria-label="Menu" aria-expanded=${menu ? 'true' : 'false'} onClick=${onMenu}><${Icon} name="menu" /></button>
     <span class="section for-phones">${section?.label}</span>
-    <nav aria-label="Where you are" style=${{ flex: 1, minWidth: 0 }}><ol class="crumbs">
+    <nav aria-label="Breadcrumb" style=${{ flex: 1, minWidth: 0 }}><ol class="crumbs">
       ${section && crumb && html`<li><${Link} href=${section.href}>${section.label}<//></li><li><span class="cut" aria-current="page">${crumb}</span></li>`}
     </ol></nav>
     <${Attention} />
     <span class="connection ${connection}" role="status"><i />${CONNECTION[connection]}</span>
     <${ZoneMenu} />
     <${Account} />
-    <button type="button" class="plain square" title="Theme: ${THEME[chosen]}" aria-label="Theme: ${THEME[chosen]}. Change" onClick=${nextTheme}><${Icon} name=${chosen} /></button>
-    <button type="button" class="plain square spare" title="Keys (?)" aria-label="Keys" onClick=${onHelp}><${Icon} name="keyboard" /></button>
+    <button type="button" class="plain square" title="Theme: ${THEME[chosen]}" aria-label="Theme: ${THEME[chosen]}. Change theme" onClick=${nextTheme}><${Icon} name=${chosen} /></button>
+    <button type="button" class="plain square spare" title="Keyboard shortcuts (?)" aria-label="Keyboard shortcuts" onClick=${onHelp}><${Icon} name="keyboard" /></button>
   </header>`;
 }
 
-/** What is wrong with partitions, wherever one is. */
+/** Badges for quorum and partition problems, shown on every page. */
 function Attention() {
   const offline = useCluster((cluster) => cluster.counts.leaderless);
   const under = useCluster((cluster) => cluster.counts.under_replicated);
@@ -147,5 +147,5 @@ function Attention() {
 }
 
 function NotFound({ pathname }) {
-  return html`<${Page}><${PageHead} title="Not found" /><${Empty} title="There is no such page">Nothing of the console is at ${pathname}. <${Link} href="/">To the overview<//><//><//>`;
+  return html`<${Page}><${PageHead} title="Not found" /><${Empty} title="Page not found">The console has no page at ${pathname}. <${Link} href="/">Go to Overview<//><//><//>`;
 }

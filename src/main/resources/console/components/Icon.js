@@ -1,4 +1,4 @@
-// Line icons, drawn on a grid of 16. They say nothing to a screen reader: the text beside them does.
+// Line icons on a 16-pixel grid. They are hidden from screen readers, which read the adjacent text.
 import { html } from '../lib/html.js';
 
 const PATHS = {
@@ -29,7 +29,7 @@ const PATHS = {
   down: 'M4 6l4 4 4-4',
   pause: 'M5.5 3.5v9M10.5 3.5v9',
   play: 'M5 3.5v9l7.5-4.5z',
-  letters: 'M2 4h12v8.500H2zM2 4.500l6 4.500 6-4.500M11 11.500l2 2M13 11.500l-2 2',
+  dlq: 'M2 4h12v8.500H2zM2 4.500l6 4.500 6-4.500M11 11.500l2 2M13 11.500l-2 2',
   send: 'M2.5 8h9M8 4.5 11.5 8 8 11.5M13.5 3v10',
   link: 'M7 9a2.500 2.500 0 0 0 3.600.200l2-2a2.500 2.500 0 0 0-3.500-3.500l-1 1M9 7a2.500 2.500 0 0 0-3.600-.200l-2 2a2.500 2.500 0 0 0 3.500 3.500l1-1',
   menu: 'M2.5 4h11M2.5 8h11M2.5 12h11',

@@ -7,16 +7,16 @@ import { Icon } from './Icon.js';
 
 const enter = () => location.replace(wanted());
 
-/** Why somebody is here who did not want to be: a login that ended, or one at the issuer that came to nothing. */
+/** Why the user was redirected here: the session ended, or single sign-on failed. */
 const PROBLEMS = {
-  ended: 'Your login has ended. Log in again, and you are back where you were.',
-  away: 'The issuer cannot be reached, or did not answer as expected. The log of the node says more.',
-  groups: 'You are in more groups than a browser can keep. Who runs the issuer can have it send only those that matter here.',
-  late: 'This login took too long, or was begun in another browser. Try again.',
-  refused: 'The issuer did not let you in, or its word does not count here. The log of the node says why.',
+  ended: 'Your session has ended. Sign in again to return to the page you were on.',
+  away: 'The identity provider is unreachable or returned an unexpected response. See the broker log for details.',
+  groups: 'You belong to too many groups to fit in a browser session. Ask the administrator of the identity provider to send only the relevant groups.',
+  late: 'The sign-in timed out or was started in another browser. Try again.',
+  refused: 'The identity provider denied the sign-in, or the broker rejected its token. See the broker log for details.',
 };
 
-/** The page for those who are not logged in. */
+/** The sign-in page. */
 export function Login() {
   const [user, setUser] = useState('');
   const [password, setPassword] = useState('');
@@ -25,8 +25,8 @@ export function Login() {
   const [busy, setBusy] = useState(false);
 
   useEffect(() => {
-    document.title = 'Log in · Millrace';
-    // Whoever follows a link from another site comes without the cookie, which the browser sends from here.
+    document.title = 'Sign in · Millrace';
+    // A link from another site arrives without the session cookie. The browser does send it with this request.
     get(SESSION).then((session) => {
       if (session.user || !session.login) enter();
       else setIssuer(session.issuer ?? '');
@@ -49,13 +49,13 @@ export function Login() {
 
   return html`<main id="page" class="login">
     <form class="panel" onSubmit=${submit}>
-      <h1>Log in to Millrace</h1>
+      <h1>Sign in to Millrace</h1>
       ${error && html`<div class="problem" role="alert"><${Icon} name="warning" /><span>${error}</span></div>`}
-      <${Field} label="User" name="username" autocomplete="username" autofocus required value=${user} onInput=${setUser} />
+      <${Field} label="Username" name="username" autocomplete="username" autofocus required value=${user} onInput=${setUser} />
       <${Field} label="Password" kind="password" name="password" autocomplete="current-password" required value=${password} onInput=${setPassword} />
-      <button class="primary" disabled=${busy}>${busy ? 'Logging in …' : 'Log in'}</button>
-      ${issuer && html`<a class="button" href=${`${ISSUER}?to=${encodeURIComponent(wanted())}`}>Log in at ${issuer}</a>`}
-      <small>Whoever runs the node creates users with <code>millrace user create NAME</code>.</small>
+      <button class="primary" disabled=${busy}>${busy ? 'Signing in …' : 'Sign in'}</button>
+      ${issuer && html`<a class="button" href=${`${ISSUER}?to=${encodeURIComponent(wanted())}`}>Sign in with ${issuer}</a>`}
+      <small>An administrator can create users with <code>millrace user create NAME</code>.</small>
     </form>
   </main>`;
 }

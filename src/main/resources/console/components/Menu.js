@@ -8,7 +8,7 @@ const WIDEST_PX = 400;
 const LOWEST_PX = 220;
 const GAP_PX = 4;
 
-/** Where the sheet of a button goes: below it or above, and to the side where there is room. Fixed, so that no list cuts it off. */
+/** Positions the popup above or below its button, on the side with enough space. It is fixed so that no list clips it. */
 function placed(button) {
   const { top, bottom, left, right } = button.getBoundingClientRect();
   const below = innerHeight - bottom > LOWEST_PX || top < LOWEST_PX;
@@ -20,8 +20,8 @@ function placed(button) {
 }
 
 /**
- * A button with a sheet, which closes with Escape, a click or scrolling elsewhere, or `close` of what `children(close)` draws. Like a
- * ChangeButton it is grey, with the reason, for whoever lacks the right that it `needs`.
+ * A button with a popup, which closes on Escape, on a click or scroll outside it, or when `children(close)` calls `close`. Like a
+ * ChangeButton, it is disabled and shows the reason if the user lacks the permission that it `needs`.
  */
 export function Menu({ label, icon, title, name = '', needs, children, ...rest }) {
   const [place, setPlace] = useState(null);
@@ -30,7 +30,7 @@ export function Menu({ label, icon, title, name = '', needs, children, ...rest }
   const lack = useLack(needs);
   const why = needs ? readOnly || lack : '';
   const close = () => setPlace(null);
-  /** Something was chosen: a dialog that comes of it gives the focus back to where it is now. */
+  /** Focuses the button after a selection, so that a dialog opened from the menu returns the focus to it. */
   const done = () => {
     close();
     box.current.querySelector('button').focus();

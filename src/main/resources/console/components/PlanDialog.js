@@ -9,7 +9,7 @@ import { toast } from './Toasts.js';
 
 const SETTLE_MS = 250;
 
-/** A text once nobody has changed it for a moment. */
+/** Debounces a text. */
 function useSettled(text) {
   const [settled, setSettled] = useState(text);
   useEffect(() => {
@@ -20,14 +20,14 @@ function useSettled(text) {
 }
 
 /**
- * Asks before something is changed: shows the plan that the node itself has for it, then carries it out.
+ * Confirms a change: shows the broker's dry-run plan, then applies it.
  *
- * @param run `run(dryRun)` asks the node; with true for the plan, with false to do it
- * @param plan draws what the node answered to the dry run
- * @param worth whether there is anything to do according to a plan
- * @param confirm a name that must be typed in first, for what cannot be undone; or what makes it out of a plan, empty for none
- * @param done the sentence that says it was done
- * @param inputs what `run` depends on; the plan is asked for anew when it changes
+ * @param run `run(dryRun)` sends the request: true returns the plan, false applies the change
+ * @param plan renders the response to the dry run
+ * @param worth whether a plan changes anything
+ * @param confirm the name to type before an irreversible change, or a function of the plan that returns it; empty for none
+ * @param done the success message
+ * @param inputs what `run` depends on; the plan is requested again when it changes
  */
 export function PlanDialog({
   title, action, run, plan, worth = () => true, confirm = '', danger = false, done, onDone, onClose, inputs = [], ready = true, wide = false, children,
@@ -44,7 +44,7 @@ export function PlanDialog({
   const dangerous = danger || Boolean(name);
   const may = answered && !busy && !readOnly && typed === name;
 
-  // Whoever closes the dialog meanwhile hears of the end all the same.
+  // The result is reported even if the user has closed the dialog.
   const open = useRef(true);
   useEffect(() => () => { open.current = false; }, []);
 
@@ -66,16 +66,16 @@ export function PlanDialog({
 
   const footer = html`
     ${readOnly && html`<span class="push quiet">${readOnly}</span>`}
-    ${busy && html`<${Waiting} what="This is being done. It goes on if you close the window." />`}
-    ${!busy && ready && planned.loading && planned.value && html`<${Waiting} what="Asking the node for its plan" />`}
+    ${busy && html`<${Waiting} what="Applying the change. It continues if you close this dialog." />`}
+    ${!busy && ready && planned.loading && planned.value && html`<${Waiting} what="Loading the plan" />`}
     <button type="button" onClick=${onClose}>${busy ? 'Close' : 'Cancel'}</button>
-    <button type="submit" class="primary ${dangerous ? 'danger' : ''}" disabled=${!may}>${busy ? 'Working …' : action}</button>`;
+    <button type="submit" class="primary ${dangerous ? 'danger' : ''}" disabled=${!may}>${busy ? 'Applying …' : action}</button>`;
   return html`<${Dialog} wide=${wide} title=${title} onClose=${onClose} onSubmit=${carryOut} footer=${footer}>
     ${children}
     ${ready && planned.error && html`<${Problem} error=${planned.error} />`}
-    ${ready && planned.loading && !planned.value && html`<${Loading} what="Asking the node for its plan" />`}
+    ${ready && planned.loading && !planned.value && html`<${Loading} what="Loading the plan" />`}
     ${ready && !planned.error && planned.value && html`<div class="plan ${dangerous ? 'danger' : ''}" aria-live="polite">${plan(planned.value)}</div>`}
-    ${name && html`<${Field} label=${html`To go on, type <code>${name}</code>`} value=${typed} onInput=${setTyped} autofocus=${typeof confirm === 'string'} name="confirm" />`}
+    ${name && html`<${Field} label=${html`To confirm, type <code>${name}</code>`} value=${typed} onInput=${setTyped} autofocus=${typeof confirm === 'string'} name="confirm" />`}
     ${failure && html`<${Problem} error=${failure} />`}
   <//>`;
 }

@@ -6,10 +6,7 @@ import { focusRow } from './Table.js';
 
 const PAUSE_MS = 180;
 
-/**
- * A field to search by; `/` goes to it, arrow down goes on to the list below it. Tells its text when somebody has stopped typing for a
- * moment.
- */
+/** A debounced search field. `/` focuses it, and the down arrow moves the focus to the list below it. */
 export function SearchBox({ label, value, onSearch }) {
   const input = useRef(null);
   const [text, setText] = useState(value ?? '');

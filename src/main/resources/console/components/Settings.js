@@ -1,4 +1,4 @@
-// Settings with what they mean: value, default, where the value comes from. For topics and brokers alike.
+// Topic and broker configs, with their value, default, source and documentation.
 import { useState } from '../vendor/preact-hooks.js';
 import { html } from '../lib/html.js';
 import { inWords } from '../lib/amounts.js';
@@ -16,17 +16,17 @@ const SOURCES = {
   DYNAMIC_TOPIC: 'topic',
   DYNAMIC_BROKER: 'broker',
   DYNAMIC_DEFAULT_BROKER: 'all brokers',
-  STATIC_BROKER: 'start of the node',
+  STATIC_BROKER: 'static config',
   DEFAULT: 'default',
 };
 const sourceName = (source) => SOURCES[source] ?? source;
 
 /**
- * All settings, searched by name and documentation.
+ * All configs, searchable by name and documentation.
  *
- * @param own the source that `save` writes to: only values from there can be taken back
- * @param save `save({key: value or null}, dryRun)` asks the node
- * @param needs the right to change them
+ * @param own the source that `save` writes to; only values from this source can be reset
+ * @param save `save({key: value or null}, dryRun)` sends the request
+ * @param needs the permission required to change them
  */
 export function Settings({ configs, of, own, save, needs, onDone }) {
   const [query, setQuery] = useQuery();
@@ -37,25 +37,25 @@ export function Settings({ configs, of, own, save, needs, onDone }) {
     && (config.name.includes(wanted) || config.documentation.toLowerCase().includes(wanted)));
   const phone = usePhone();
   const columns = [
-    { key: 'name', title: 'Setting', width: phone ? undefined : '52%', cell: (config) => html`<code class="anywhere">${config.name}</code>
+    { key: 'name', title: 'Name', width: phone ? undefined : '52%', cell: (config) => html`<code class="anywhere">${config.name}</code>
       ${phone && html`<div class="anywhere"><${Value} config=${config} /></div>`}<br /><small>${config.documentation}</small>` },
     { key: 'value', title: 'Value', spare: true, cell: (config) => html`<${Value} config=${config} />` },
-    { key: 'source', title: 'From', spare: true, width: '132px', cell: ({ source }) => html`<${Badge} tone=${source === 'DEFAULT' ? '' : 'accent'}>${sourceName(source)}<//>` },
-    { key: 'edit', title: 'Change', hidden: true, stays: true, width: '84px', cell: (config) => html`<${ChangeButton} needs=${needs} onClick=${() => setEditing(config)} aria-label="Edit ${config.name}"
-      reason=${config.dynamic ? '' : 'This setting is read when the node starts.'}>Edit<//>` },
+    { key: 'source', title: 'Source', spare: true, width: '132px', cell: ({ source }) => html`<${Badge} tone=${source === 'DEFAULT' ? '' : 'accent'}>${sourceName(source)}<//>` },
+    { key: 'edit', title: 'Actions', hidden: true, stays: true, width: '84px', cell: (config) => html`<${ChangeButton} needs=${needs} onClick=${() => setEditing(config)} aria-label="Edit ${config.name}"
+      reason=${config.dynamic ? '' : 'This config is static. The broker reads it at startup.'}>Edit<//>` },
   ];
   return html`
     <div class="bar">
-      <${SearchBox} label="Search settings" value=${query.setting} onSearch=${(setting) => setQuery({ setting })} />
-      <label class="check"><input type="checkbox" checked=${onlyChanged} onChange=${(event) => setQuery({ changed: event.currentTarget.checked && 'true' })} />Only what is not default</label>
+      <${SearchBox} label="Search configs" value=${query.setting} onSearch=${(setting) => setQuery({ setting })} />
+      <label class="check"><input type="checkbox" checked=${onlyChanged} onChange=${(event) => setQuery({ changed: event.currentTarget.checked && 'true' })} />Overrides only</label>
     </div>
     ${rows.length === 0
-      ? html`<${Empty} title="No setting fits">${onlyChanged ? 'Everything found is at its default.' : 'Names and explanations were searched.'}<//>`
-      : html`<${Table} airy low=${false} label="Settings" columns=${columns} rows=${rows} rowKey=${({ name }) => name} />`}
+      ? html`<${Empty} title="No matching configs">${onlyChanged ? 'Configs with default values are hidden.' : 'The search covers names and descriptions.'}<//>`
+      : html`<${Table} airy low=${false} label="Configuration" columns=${columns} rows=${rows} rowKey=${({ name }) => name} />`}
     ${editing && html`<${EditDialog} config=${editing} of=${of} own=${own} save=${save} onDone=${onDone} onClose=${() => setEditing(null)} />`}`;
 }
 
-/** In words where there are any, beside what a file has. */
+/** A value with its unit where it has one, followed by the raw value. */
 function Amount({ name, value, none = 'none' }) {
   if (value === null || value === undefined || value === '') return html`<span class="quiet">${none}</span>`;
   const words = inWords(name, value);
@@ -77,17 +77,17 @@ function EditDialog({ config, of, own, save, onDone, onClose }) {
   const below = layers.find(({ source }) => source !== own);
   const words = inWords(name, value);
   return html`<${PlanDialog} title=${name} action="Save" inputs=${[wanted]} ready=${!unchanged} run=${(dryRun) => save({ [name]: wanted }, dryRun)}
-      done="${name} of ${of} is changed." onDone=${onDone} onClose=${onClose}
+      done="Updated ${name} for ${of}." onDone=${onDone} onClose=${onClose}
       confirm=${(plan) => (plan.losses?.length ? of.split(' ').at(-1) : '')}
       plan=${(plan) => html`${plan.changes.map((change) => html`<p key=${change.name}>
-        <code>${change.name}</code> of ${of} goes from <strong><${Amount} name=${change.name} value=${change.before ?? config.value} none="nothing" /></strong> to${' '}
-        <strong><${Amount} name=${change.name} value=${change.value ?? below?.value ?? config.default} none="nothing" /></strong>${change.value === null && ', as it is without a value of its own'}. It takes effect at once.</p>`)}
+        <code>${change.name}</code> of ${of} will change from <strong><${Amount} name=${change.name} value=${change.before ?? config.value} none="unset" /></strong> to${' '}
+        <strong><${Amount} name=${change.name} value=${change.value ?? below?.value ?? config.default} none="unset" /></strong>${change.value === null && ', the inherited value'}. The change takes effect immediately.</p>`)}
         <${Losses} losses=${plan.losses} unanswered=${plan.unanswered} />
         ${plan.losses?.length > 0 && html`<${Use} use=${plan.use} />`}`}>
-    <p>${documentation} ${allowed && html`<span class="quiet">Allowed: ${allowed}.</span>`}</p>
+    <p>${documentation} ${allowed && html`<span class="quiet">Valid values: ${allowed}.</span>`}</p>
     ${!reset && html`<${ValueField} config=${config} value=${value} onInput=${setValue} hint=${words || undefined} />`}
     ${layers.some(({ source }) => source === own) && html`<label class="check"><input type="checkbox" checked=${reset} onChange=${(event) => setReset(event.currentTarget.checked)} />
-      Take it back: use <${Amount} name=${name} value=${below?.value ?? config.default} none="no value" /></label>`}
+      Remove the override and use <${Amount} name=${name} value=${below?.value ?? config.default} none="no value" /></label>`}
     <dl class="facts">
       <dt>Default</dt><dd><${Amount} name=${name} value=${config.default} /></dd>
       ${layers.filter(({ source }) => source !== 'DEFAULT').map((layer) => html`
@@ -97,10 +97,10 @@ function EditDialog({ config, of, own, save, onDone, onClose }) {
   <//>`;
 }
 
-/** A field that fits the type: a choice where the values are few. */
+/** An input for the config type: a select if there are few valid values. */
 function ValueField({ config: { type, allowed }, value, onInput, hint }) {
   const named = /^one of (.+)$/.exec(allowed ?? '');
   const few = type === 'boolean' ? ['true', 'false'] : named ? named[1].split(', ') : null;
   if (few) return html`<${Field} label="Value" kind="select" options=${few.map((each) => [each, each])} value=${value} onInput=${onInput} autofocus name="value" />`;
-  return html`<${Field} label="Value" value=${value} onInput=${onInput} autofocus hint=${hint ?? (type === 'list' ? 'Separate with commas.' : undefined)} name="value" />`;
+  return html`<${Field} label="Value" value=${value} onInput=${onInput} autofocus hint=${hint ?? (type === 'list' ? 'A comma-separated list.' : undefined)} name="value" />`;
 }

@@ -6,7 +6,7 @@ import { Field } from './Field.js';
 
 const PAUSE_MS = 200;
 
-/** A field for a name that proposes those there are; with commas, for the last one. Any other text is taken as well. */
+/** A text field that suggests existing names, for the last item of a comma-separated list. It accepts any other text too. */
 export function SuggestField({ list, value, ...rest }) {
   const id = useId();
   const [settled, setSettled] = useState(value);

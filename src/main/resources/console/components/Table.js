@@ -1,5 +1,5 @@
-// Tables. A column is {key, title, width, number, sortable, cell(row)}, and `least` in pixels where it has no width and 240 are too many.
-// One that `stays` is at the right edge of the box, however wide the table is; one that is `spare` is left out on a phone.
+// Tables. A column is {key, title, width, number, sortable, cell(row)}. Without a width, `least` overrides its 240 px minimum.
+// A column with `stays` sticks to the right edge when the table scrolls. A `spare` column is hidden on a phone.
 import { useLayoutEffect, useRef, useState } from '../vendor/preact-hooks.js';
 import { html } from '../lib/html.js';
 import { usePhone } from '../lib/phone.js';
@@ -13,7 +13,7 @@ const MOST_PX = 1600;
 
 const classes = ({ number, stays }, ...more) => [number && 'number', stays && 'stays', ...more].filter(Boolean).join(' ');
 
-/** Widths that somebody gave columns, kept by the browser under the name of the table: {column: pixels}. */
+/** Column widths set by the user, kept in local storage under the table's name: {column: pixels}. */
 function useWidths(name) {
   const key = `millrace.widths.${name}`;
   const [own, setOwn] = useState(() => {
@@ -29,17 +29,17 @@ function useWidths(name) {
     try {
       localStorage.setItem(key, JSON.stringify(next));
     } catch {
-      // No storage: they last as long as the page.
+      // Without local storage, the widths last until the page is closed.
     }
     return next;
   });
   return [own, name && set];
 }
 
-/** The edge of a column, to be dragged, or moved with the arrow keys; a double click lets the column fit its content again. */
+/** A column's resize handle, for the pointer or the arrow keys. A double click restores the default width. */
 function Grip({ column, onWidth }) {
   const drag = useRef(null);
-  // What keys have asked for since the column was last drawn: a key that is held down comes again before that.
+  // The width requested since the last render: a held key can repeat before the column is rendered again.
   const asked = useRef(null);
   useLayoutEffect(() => { asked.current = null; });
   const width = (event) => event.currentTarget.closest('th').getBoundingClientRect().width;
@@ -79,21 +79,21 @@ function Head({ columns, sort, onSort, onWidth }) {
 
 const widths = (columns) => html`<colgroup>${columns.map((column) => html`<col key=${column.key} style=${{ width: column.width ?? 'auto' }} />`)}</colgroup>`;
 
-/** The columns that there is room for. */
+/** The columns that fit the screen. */
 function useFitting(columns) {
   const phone = usePhone();
   return phone ? columns.filter(({ spare }) => !spare) : columns;
 }
 
 /**
- * Columns share what those with a width in pixels leave, which is nothing on a phone: there the table is wider than its box, so that
- * names are told apart by more than how they begin.
+ * Flexible columns share the space that fixed ones leave, which is none on a phone. A minimum width makes the table scroll there
+ * instead of truncating names to their first characters.
  */
 const LEAST_PX = 240;
 const least = ({ width, least: px = LEAST_PX }) => (width?.endsWith('px') ? parseInt(width, 10) : px);
 const narrowest = (columns) => `${columns.reduce((sum, column) => sum + least(column), 0)}px`;
 
-/** Numbers are on the right; a zero is quiet, so that what is something stands out. */
+/** Numbers are right-aligned. Zeros are dimmed so that other values stand out. */
 function cells(columns, row) {
   return columns.map((column) => {
     const content = column.cell(row);
@@ -102,7 +102,7 @@ function cells(columns, row) {
   });
 }
 
-/** Arrow keys go from row to row: to the first thing in each that can have the focus, or as `step` says. */
+/** Arrow keys move the focus between rows, or call `step` if it is given. */
 function arrows(event, move, step) {
   const rows = { ArrowDown: 1, ArrowUp: -1, PageDown: 15, PageUp: -15 }[event.key];
   if (!rows || event.target.closest('input:not([type="checkbox"]), select, textarea')) return;
@@ -112,13 +112,13 @@ function arrows(event, move, step) {
   else move(row ? Number(row.getAttribute('aria-rowindex')) - 2 + rows : 0);
 }
 
-/** What a row is about comes before what can be done with it. */
+/** Focuses the row's link, or else its first control. */
 export function focusRow(box, index) {
   const row = box.querySelector(`tr[aria-rowindex="${index + 2}"]`);
   (row?.querySelector('a') ?? row?.querySelector('button, input'))?.focus({ preventScroll: true });
 }
 
-/** A table of rows that are all there. `airy` lets rows be as high as their content. */
+/** A table that renders all rows. `airy` lets rows grow with their content. */
 export function Table({ label, columns: all, rows, rowKey, sort, onSort, airy = false, bare = false, low = true }) {
   const columns = useFitting(all);
   const box = useRef(null);
@@ -132,13 +132,13 @@ export function Table({ label, columns: all, rows, rowKey, sort, onSort, airy = 
 }
 
 /**
- * A table of any length of which only what is visible exists. Rows are of one height and columns of fixed width, so nothing moves
- * while it is scrolled. `pages` is what usePages answers.
+ * A table of any length that renders only the visible rows. Row heights and column widths are fixed, so the layout is stable
+ * while scrolling. `pages` is the result of usePages.
  *
- * @param widths a name under which the browser keeps the widths that somebody gives its columns; without one they are as they are
- * @param onOpen what a click on a row does, beside its links and buttons
- * @param current index of the row that is open, which is kept in sight; arrow keys move it then by `onStep(rows)`
- * @param onEnd called when the last rows come into sight
+ * @param widths the name under which the browser stores column widths; without it, columns cannot be resized
+ * @param onOpen called for a click on a row, outside its links and buttons
+ * @param current index of the open row, which is kept visible; arrow keys then call `onStep(rows)`
+ * @param onEnd called when the last rows become visible
  */
 export function VirtualTable({ label, widths: kept, columns: all, pages, rowKey, sort, onSort, onOpen, current = -1, onStep, onEnd }) {
   const [own, onWidth] = useWidths(kept);
@@ -157,7 +157,7 @@ export function VirtualTable({ label, widths: kept, columns: all, pages, rowKey,
     if (total && next[1] >= total) onEnd?.();
     if (next[0] !== range[0] || next[1] !== range[1]) setRange(next);
   };
-  // Observed anew at each drawing, and observing begins with a look: another list may be shown at the same place.
+  // Observe again after each render. That triggers an initial callback, which is needed if a different list is now shown.
   useLayoutEffect(() => {
     const watch = new ResizeObserver(look);
     watch.observe(box.current);
@@ -213,7 +213,7 @@ export function VirtualTable({ label, widths: kept, columns: all, pages, rowKey,
   </div>`;
 }
 
-/** Rows in the order that a Head asks for; for lists that are small enough to be here whole. */
+/** Sorts rows in the browser, for lists that are loaded in full. */
 export function sorted(rows, sort, columns) {
   const column = columns.find((each) => each.key === sort?.by);
   if (!column) return rows;

@@ -1,4 +1,4 @@
-// How much is from when, as bars; a stretch of time is chosen by dragging over them. Whoever has no pointer types the times.
+// A histogram of records over time. Dragging selects a time range; keyboard users enter the range in the filters.
 import { useEffect, useRef, useState } from '../vendor/preact-hooks.js';
 import { html } from '../lib/html.js';
 import { compact, time } from '../lib/format.js';
@@ -6,16 +6,16 @@ import { compact, time } from '../lib/format.js';
 const HEIGHT = 44;
 
 /**
- * @param counts for each stretch of `stepMs` from `fromMs` on
+ * @param counts one for each bucket of `stepMs`, starting at `fromMs`
  * @param chosen [from, to] in milliseconds, either may be null
- * @param onChoose(from, to) gets whole stretches
+ * @param onChoose(from, to) receives bucket boundaries
  */
 export function Timeline({ label, fromMs, stepMs, counts, chosen, onChoose }) {
   const box = useRef(null);
   const [drag, setDrag] = useState(null);
   const [at, setAt] = useState(null);
   const most = Math.max(1, ...counts);
-  // By the square root: one busy moment leaves the others in sight.
+  // A square-root scale keeps small buckets visible next to a spike.
   const heightOf = (count) => Math.max(1.5, Math.sqrt(count / most) * (HEIGHT - 2));
   const place = (event) => {
     const { left, width } = box.current.getBoundingClientRect();
@@ -51,7 +51,7 @@ export function Timeline({ label, fromMs, stepMs, counts, chosen, onChoose }) {
         y=${HEIGHT - heightOf(count)} height=${heightOf(count)} />`)}
     </svg>
     <figcaption><span>${time(fromMs)}</span>
-      <span>${at !== null && at < counts.length ? `${compact(counts[at])} records from ${time(fromMs + at * stepMs)}` : ''}</span>
+      <span>${at !== null && at < counts.length ? `${compact(counts[at])} records at ${time(fromMs + at * stepMs)}` : ''}</span>
       <span>${time(toMs)}</span></figcaption>
   </figure>`;
 }

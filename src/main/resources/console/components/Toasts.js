@@ -1,4 +1,4 @@
-// Short news at the corner: something was done, or failed where there is no better place to say so.
+// Notifications for completed actions, and for errors that have no better place on the page.
 import { html } from '../lib/html.js';
 import { Store, useStore } from '../lib/store.js';
 import { Icon } from './Icon.js';
@@ -10,7 +10,7 @@ let next = 0;
 
 const forget = (id) => news.update((all) => all.filter((each) => each.id !== id));
 
-/** Says it; failures stay until they are closed. */
+/** Shows a notification. Errors stay until they are closed. */
 export function toast(text, { bad = false } = {}) {
   const id = next++;
   news.update((all) => [...all.slice(1 - MOST), { id, text, bad }]);

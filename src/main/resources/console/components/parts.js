@@ -1,4 +1,4 @@
-// The smallest parts of pages.
+// Small shared components.
 import { useState } from '../vendor/preact-hooks.js';
 import { copy } from './clipboard.js';
 import { html } from '../lib/html.js';
@@ -7,12 +7,12 @@ import { useLack } from '../lib/rights.js';
 import { Link } from '../lib/router.js';
 import { Icon } from './Icon.js';
 
-/** A word about a state. tone: good | warn | bad | accent, or none for a neutral one. */
+/** A status label. tone: good | warn | bad | accent, or none for a neutral one. */
 export function Badge({ tone = '', title, children }) {
   return html`<span class="badge ${tone}" title=${title}>${children}</span>`;
 }
 
-/** The head of a page: what it is, a line about it, and what can be done. */
+/** The page header: title, subtitle and actions. */
 export function PageHead({ title, about, children }) {
   return html`<div class="page-head">
     <div class="titles"><h1>${title}</h1>${about && html`<p>${about}</p>`}</div>
@@ -27,40 +27,40 @@ export function Panel({ title, actions, children, ...rest }) {
   </section>`;
 }
 
-/** One of `<dl class="figures">`: a number with its name and a remark below. */
+/** An item of `<dl class="figures">`: a metric with its name and a note. */
 export function Figure({ name, tone = '', note, children }) {
   return html`<div class="figure ${tone}"><dt>${name}</dt><dd>${children}</dd><dd class="note">${note}</dd></div>`;
 }
 
 /**
- * A button that changes something: greyed out, with the reason, where nothing may be changed. `needs` is the right to it, as lib/rights.js
- * takes it. One that is for `reading` works where nothing may be changed. While what it began is under way, it takes no second press.
+ * A button for a change. It is disabled, with the reason, in read-only mode, without the permission that it `needs` (see lib/rights.js),
+ * and while its action is in progress. With `reading`, it also works in read-only mode.
  */
 export function ChangeButton({ onClick, reason = '', needs, reading = false, children, ...rest }) {
   const readOnly = useReadOnly();
   const lack = useLack(needs);
   const [busy, setBusy] = useState(false);
-  const why = (!reading && readOnly) || lack || reason || (busy ? 'It is under way.' : '');
+  const why = (!reading && readOnly) || lack || reason || (busy ? 'In progress.' : '');
   const press = (event) => {
     const begun = why ? null : onClick(event);
     if (!begun?.finally) return;
     setBusy(true);
     begun.finally(() => setBusy(false));
   };
-  // aria-disabled and not disabled: only what can have the focus can tell its reason to everybody.
+  // aria-disabled instead of disabled: the button must stay focusable so that keyboard users can read the reason.
   return html`<button type="button" aria-disabled=${why ? 'true' : undefined} title=${why || rest.title}
     onClick=${press} ...${rest} title=${why || rest.title}>${children}${why && html`<span class="only-for-readers"> (${why})</span>`}</button>`;
 }
 
-/** Links to the parts of a page; the one that is shown is in the address as `tab`. */
+/** The tabs of a page. The current one is the URL parameter `tab`. */
 export function Tabs({ tabs, current, href }) {
-  return html`<nav class="tabs" aria-label="Parts of this page">
+  return html`<nav class="tabs" aria-label="Tabs">
     ${tabs.map(([name, label, tally]) => html`<${Link} key=${name} href=${href(name)} aria-current=${name === current ? 'true' : undefined}>
       ${label}${tally !== undefined && html`<span class="tally">${tally}</span>`}<//>`)}
   </nav>`;
 }
 
-/** One of a few: options are [value, label]. */
+/** A segmented control. Options are [value, label]. */
 export function Choice({ label, options, value, onChange }) {
   return html`<div class="choice" role="group" aria-label=${label}>
     ${options.map(([each, name]) => html`<button type="button" key=${each} aria-pressed=${each === value ? 'true' : 'false'}
@@ -68,19 +68,19 @@ export function Choice({ label, options, value, onChange }) {
   </div>`;
 }
 
-/** Brokers that are away, as a text that only changes when they do. */
+/** IDs of the brokers that are not active. They are selected as a string so that only a real change causes a render. */
 export const useAway = () => (useCluster((cluster) => cluster.brokers.filter(({ state }) => state !== 'ACTIVE').map(({ id }) => id).join(' ')) ?? '').split(' ').filter(Boolean).map(Number);
 
-/** Node ids of replicas: the leader is filled, one that is behind is dashed, one that is gone is struck through, in plans as well. */
+/** Broker IDs of replicas: the leader is filled, an out-of-sync replica is dashed, and an offline one is struck through. */
 export function Nodes({ partition }) {
   const { leader, replicas, isr, offline_replicas: offline = [] } = partition;
   const away = useAway();
   const state = (node) => (offline.includes(node) || away.includes(node) ? 'gone' : !isr.includes(node) ? 'behind' : node === leader ? 'leads' : '');
-  const words = { gone: 'offline', behind: 'not in sync', leads: 'leader', '': 'in sync' };
+  const words = { gone: 'offline', behind: 'out of sync', leads: 'leader', '': 'in sync' };
   return html`<span class="nodes">${replicas.map((node) => html`<b key=${node} class=${state(node)} title="Broker ${node}: ${words[state(node)]}">${node}</b>`)}</span>`;
 }
 
-/** How full something is; a `plain` one is a share of something, which cannot be too much. */
+/** A usage bar. A `plain` one shows a proportion and has no warning colors. */
 export function Meter({ share, label, plain = false }) {
   const percent = Math.round(Math.min(1, Math.max(0, share)) * 100);
   const tone = plain ? '' : percent >= 95 ? 'bad' : percent >= 85 ? 'warn' : '';

@@ -1,4 +1,4 @@
-// Every page: where it is, and where it stands in the navigation. What is not here is not in the console.
+// The routes and the navigation of the console.
 import AccessPage from './access.js';
 import AlertsPage from './alerts.js';
 import AuditPage from './audit.js';
@@ -24,8 +24,8 @@ import TransactionsPage from './transactions.js';
 import { match } from '../lib/router.js';
 
 /**
- * In the order of the navigation. `key` after `g` goes there; `icon` is one of components/Icon.js. Those `ofCluster` show nothing to who may not
- * see how the cluster is, and are left out for them.
+ * In navigation order. `g` followed by `key` is the shortcut, and `icon` is from components/Icon.js. Entries with `ofCluster` are hidden
+ * from users without DESCRIBE on the cluster.
  */
 export const NAVIGATION = [
   { name: 'overview', label: 'Overview', href: '/', key: 'o', icon: 'overview', ofCluster: true },
@@ -33,18 +33,18 @@ export const NAVIGATION = [
   { name: 'messages', label: 'Messages', href: '/console/messages', key: 'm', icon: 'messages' },
   { name: 'partitions', label: 'Partitions', href: '/console/partitions', key: 'p', icon: 'partitions' },
   { name: 'groups', label: 'Groups', href: '/console/groups', key: 'g', icon: 'groups' },
-  { name: 'dead-letters', label: 'Dead letters', href: '/console/dead-letters', key: 'd', icon: 'letters', ofCluster: true },
+  { name: 'dead-letters', label: 'Dead-letter queues', href: '/console/dead-letters', key: 'd', icon: 'dlq', ofCluster: true },
   { name: 'transactions', label: 'Transactions', href: '/console/transactions', key: 'x', icon: 'transactions' },
   { name: 'subjects', label: 'Schemas', href: '/console/subjects', key: 's', icon: 'schemas' },
   { name: 'tables', label: 'Tables', href: '/console/tables', key: 'q', icon: 'tables' },
   { name: 'brokers', label: 'Brokers', href: '/console/brokers', key: 'b', icon: 'brokers', ofCluster: true },
   { name: 'mirrors', label: 'Mirrors', href: '/console/mirrors', key: 'r', icon: 'link', ofCluster: true },
   { name: 'access', label: 'Access', href: '/console/access', key: 'u', icon: 'access', ofCluster: true },
-  { name: 'audit', label: 'Audit', href: '/console/audit', key: 'h', icon: 'audit', ofCluster: true },
+  { name: 'audit', label: 'Audit log', href: '/console/audit', key: 'h', icon: 'audit', ofCluster: true },
   { name: 'alerts', label: 'Alerts', href: '/console/alerts', key: 'a', icon: 'alerts', ofCluster: true },
 ];
 
-/** `section` is the entry of the navigation that a page belongs to; `crumb` names what its address adds to that. */
+/** `section` is the navigation entry of a page. `crumb` returns its breadcrumb. */
 const PAGES = [
   { pattern: '', section: 'overview', page: OverviewPage },
   { pattern: '/console', section: 'overview', page: OverviewPage },
@@ -71,7 +71,7 @@ const PAGES = [
   { pattern: '/console/alerts', section: 'alerts', page: AlertsPage },
 ];
 
-/** The page at a path with the parameters in it; null where there is none. */
+/** The page for a path, with its path parameters; null if none matches. */
 export function pageAt(pathname) {
   for (const entry of PAGES) {
     const parameters = match(entry.pattern, pathname);

@@ -1,4 +1,4 @@
-// Links from page to page.
+// Links between pages.
 import { html } from '../lib/html.js';
 import { path, url } from '../lib/api.js';
 import { Link } from '../lib/router.js';
@@ -8,7 +8,7 @@ export const topicHref = (topic) => path`/console/topics/${topic}`;
 export const partitionHref = ({ topic, partition }) => path`/console/partitions/${topic}/${partition}`;
 export const groupHref = (group) => path`/console/groups/${group}`;
 export const brokerHref = (broker) => path`/console/brokers/${broker}`;
-/** A part of the page about access, such as the rules for somebody: accessHref('rules', { who: 'User:ann' }). */
+/** A tab of the Access page, such as the ACLs of a principal: accessHref('rules', { who: 'User:ann' }). */
 export const accessHref = (tab, query = {}) => url('/console/access', { tab: tab === 'users' ? '' : tab, ...query });
 
 export const messagesHref = (topic, query = {}) => url(path`/console/messages/${topic}`, query);
@@ -19,5 +19,5 @@ export const messagesButton = (topic, query) => html`<${Link} class="button" hre
 export const groupLink = (group) => html`<${Link} href=${groupHref(group)} title=${group}>${group}<//>`;
 export const brokerLink = (broker) => html`<${Link} href=${brokerHref(broker)}>Broker ${broker}<//>`;
 
-/** Where a member of a group is; Kafka writes addresses with a slash before them. */
+/** The host of a group member, without Kafka's leading slash. */
 export const hostOf = ({ host }) => host.replace(/^\//, '');

@@ -15,33 +15,33 @@ const FIRST_BYTES = 64 << 10;
 const MOST_COLOURED = 200_000;
 const LONGEST_LITERAL = 200;
 
-/** One message, whole, beside the list; `at` is partition:offset. */
+/** The details of one message, next to the list. `at` is partition:offset. */
 export function MessageDetail({ topic, at, onClose, onStep, onCopy, onSend, onFilter, onField, onSchema }) {
   const [partition, offset] = at.split(':');
   const [whole, setWhole] = useState(false);
   const place = path`/topics/${topic}/partitions/${partition}/records/${offset}`;
   const message = useLoad((signal) => get(place, { max_bytes: whole ? '' : FIRST_BYTES, decode: true }, signal), [topic, at, whole]);
-  // What is copied is always all of it, however much is shown; what is written again is the bytes, whatever they mean.
+  // Copying always uses the full record, even if it is shown truncated. Producing it again uses the raw bytes.
   const all = () => (isCut(message.value) ? get(place, { decode: true }) : Promise.resolve(message.value));
   const bare = () => get(place);
   const found = message.value;
   return html`<aside class="panel detail" aria-label="Message">
     <header><h2>Partition ${partition}, offset ${offset}</h2>
-      <button type="button" class="plain square" title="Message above (↑)" aria-label="Message above" onClick=${() => onStep(-1)}><${Icon} name="up" /></button>
-      <button type="button" class="plain square" title="Message below (↓)" aria-label="Message below" onClick=${() => onStep(1)}><${Icon} name="down" /></button>
+      <button type="button" class="plain square" title="Previous message (↑)" aria-label="Previous message" onClick=${() => onStep(-1)}><${Icon} name="up" /></button>
+      <button type="button" class="plain square" title="Next message (↓)" aria-label="Next message" onClick=${() => onStep(1)}><${Icon} name="down" /></button>
       <button type="button" class="plain square" aria-label="Close" title="Close (Esc)" onClick=${onClose}><${Icon} name="close" /></button></header>
     <div class="actions bar">
       <button type="button" class="plain" onClick=${() => copy(linkTo(topic, at), 'The link')}><${Icon} name="link" />Copy link</button>
-      <${ChangeButton} needs=${{ topic: 'WRITE', of: topic }} class="plain" title="Make a new message like this one" reason=${found ? '' : 'It is not there yet.'} onClick=${() => Promise.all([bare(), all()]).then(([it, decoded]) => onCopy({ ...it, decoded }))}><${Icon} name="copy" />Copy to form<//>
-      <${ChangeButton} needs=${{ topic: 'READ', of: topic }} class="plain" title="To another topic, with the same bytes" reason=${found ? '' : 'It is not there yet.'} onClick=${() => onSend(found)}><${Icon} name="send" />Send<//>
+      <${ChangeButton} needs=${{ topic: 'WRITE', of: topic }} class="plain" title="Produce a new message based on this one" reason=${found ? '' : 'The message has not been loaded.'} onClick=${() => Promise.all([bare(), all()]).then(([it, decoded]) => onCopy({ ...it, decoded }))}><${Icon} name="copy" />Copy to form<//>
+      <${ChangeButton} needs=${{ topic: 'READ', of: topic }} class="plain" title="Copy this message unchanged to another topic" reason=${found ? '' : 'The message has not been loaded.'} onClick=${() => onSend(found)}><${Icon} name="send" />Send<//>
     </div>
-    <div class="inside" tabindex="0" role="region" aria-label="The message">
-      <${Loaded} from=${message} what="Reading the message">${(it) => html`<${Content} message=${it} all=${all} bare=${bare} onWhole=${() => setWhole(true)} pick=${{ onFilter, onField, onSchema, topic }} />`}<//>
+    <div class="inside" tabindex="0" role="region" aria-label="Message details">
+      <${Loaded} from=${message} what="Loading the message">${(it) => html`<${Content} message=${it} all=${all} bare=${bare} onWhole=${() => setWhole(true)} pick=${{ onFilter, onField, onSchema, topic }} />`}<//>
     </div>
   </aside>`;
 }
 
-/** Whether a part of the message is not here. */
+/** Whether any part of the message is truncated. */
 const isCut = (message) => Boolean(message && (message.key.cut || message.value.cut || message.headers.some(({ value }) => value.cut)));
 
 const linkTo = (topic, at) => location.origin + path`/console/messages/${topic}?at=${at}&mode=oldest&from=${`offset:${at.split(':')[1]}`}&partitions=${at.split(':')[0]}`;
@@ -49,41 +49,41 @@ const linkTo = (topic, at) => location.origin + path`/console/messages/${topic}?
 function Content({ message, all, bare, onWhole, pick }) {
   const { key, value, headers } = message;
   return html`
-    ${message.meaning && html`<section><h3>What it means to the broker</h3><pre class="json">${layOut(message.meaning).map(([kind, text], index) => (kind ? html`<b key=${index} class=${kind}>${text}</b>` : text))}</pre></section>`}
-    <${Payload} name="Key" root="key" payload=${key} none="There is no key." all=${() => all().then((it) => it.key)} bare=${() => bare().then((it) => it.key)} onWhole=${onWhole} pick=${pick} />
-    <${Payload} name="Value" root="value" payload=${value} none="A tombstone: there is no value." all=${() => all().then((it) => it.value)} bare=${() => bare().then((it) => it.value)} onWhole=${onWhole} pick=${pick} />
+    ${message.meaning && html`<section><h3>Decoded internal record</h3><pre class="json">${layOut(message.meaning).map(([kind, text], index) => (kind ? html`<b key=${index} class=${kind}>${text}</b>` : text))}</pre></section>`}
+    <${Payload} name="Key" root="key" payload=${key} none="The key is null." all=${() => all().then((it) => it.key)} bare=${() => bare().then((it) => it.key)} onWhole=${onWhole} pick=${pick} />
+    <${Payload} name="Value" root="value" payload=${value} none="The value is null (tombstone)." all=${() => all().then((it) => it.value)} bare=${() => bare().then((it) => it.value)} onWhole=${onWhole} pick=${pick} />
     <section><h3>Headers</h3>
-      ${headers.length === 0 ? html`<p class="quiet">None.</p>` : html`<dl class="facts">
-        ${headers.map(({ key: name, value: each }, index) => html`<dt key=${`${index}n`}>${name || html`<em>no name</em>`}</dt>
+      ${headers.length === 0 ? html`<p class="quiet">No headers.</p>` : html`<dl class="facts">
+        ${headers.map(({ key: name, value: each }, index) => html`<dt key=${`${index}n`}>${name || html`<em>empty key</em>`}</dt>
           <dd key=${`${index}v`}><${HeaderValue} name=${name} value=${each} onFilter=${pick.onFilter} /></dd>`)}
       </dl>`}
-      ${headers.some(({ value: each }) => each.cut) && html`<button type="button" onClick=${onWhole}>Show all of the headers</button>`}
+      ${headers.some(({ value: each }) => each.cut) && html`<button type="button" onClick=${onWhole}>Show full headers</button>`}
     </section>
-    <section><h3>In the log</h3><${Facts} message=${message} /></section>`;
+    <section><h3>Metadata</h3><${Facts} message=${message} /></section>`;
 }
 
 function HeaderValue({ name, value, onFilter }) {
   if (value.format === 'null') return html`<span class="quiet">null</span>`;
   if (value.cut || value.format === 'binary' || value.text.length > LONGEST_LITERAL) return html`<code>${preview(value)}</code>`;
-  return html`<button type="button" class="pick" title="Only messages with this header" onClick=${() => onFilter(`${pathText('headers', [name])} == ${JSON.stringify(value.text)}`)}><code>${preview(value)}</code></button>
+  return html`<button type="button" class="pick" title="Filter by this header" onClick=${() => onFilter(`${pathText('headers', [name])} == ${JSON.stringify(value.text)}`)}><code>${preview(value)}</code></button>
     ${value.format.startsWith('int') && html` <small>${FORMAT_NAMES[value.format]}</small>`}`;
 }
 
 function Facts({ message }) {
   const { timestamp, timestamp_type: type, compression, transactional, producer_id: producer, producer_epoch: epoch, sequence } = message;
   return html`<dl class="facts">
-    <dt>Time</dt><dd>${exactTime(timestamp)} <span class="quiet">${type === 'append' ? 'when it was appended' : 'as its producer says'} (${timestamp})</span></dd>
-    <dt>Batch</dt><dd>from offset ${message.batch_offset}, ${plural(message.batch_records, 'record')}, ${bytes(message.batch_bytes)}, compression ${compression}</dd>
+    <dt>Timestamp</dt><dd>${exactTime(timestamp)} <span class="quiet">${type === 'append' ? 'LogAppendTime' : 'CreateTime'} (${timestamp})</span></dd>
+    <dt>Batch</dt><dd>base offset ${message.batch_offset}, ${plural(message.batch_records, 'record')}, ${bytes(message.batch_bytes)}, compression ${compression}</dd>
     <dt>Leader epoch</dt><dd>${message.leader_epoch}</dd>
-    <dt>Producer</dt><dd>${producer === undefined ? html`<span class="quiet">not idempotent</span>` : `id ${producer}, epoch ${epoch}${sequence === undefined ? '' : `, sequence ${sequence}`}`}</dd>
+    <dt>Producer</dt><dd>${producer === undefined ? html`<span class="quiet">not idempotent</span>` : `ID ${producer}, epoch ${epoch}${sequence === undefined ? '' : `, sequence ${sequence}`}`}</dd>
     <dt>Transaction</dt><dd>${transactional ? html`<${Badge} tone="accent">transactional<//>` : html`<span class="quiet">none</span>`}</dd>
   </dl>`;
 }
 
-/** A key or a value, as the node takes it or as somebody wants to see it. */
+/** A key or value, in the format that the broker detected or the user selected. */
 function Payload({ name, root, payload, none, all, bare, onWhole, pick }) {
   const [wanted, setWanted] = useState('auto');
-  // A record that was read by its schema is its JSON; its bytes are asked for when somebody wants them.
+  // A record that was decoded with a schema arrives as JSON. Its raw bytes are fetched on demand.
   const byBytes = Boolean(payload.schema) && (wanted === 'hex' || wanted === 'integer');
   const bytesOnly = useLoad(() => (byBytes ? bare() : Promise.resolve(null)), [byBytes]);
   const view = shown((byBytes && bytesOnly.value) || payload, wanted);
@@ -91,19 +91,19 @@ function Payload({ name, root, payload, none, all, bare, onWhole, pick }) {
     <div class="bar"><h3>${name}</h3>
       ${payload.format !== 'null' && html`<span class="quiet" title=${described(payload)}>${described(payload)}, ${bytes(payload.size)}</span>
       <span class="push" />
-      <select aria-label="${name} shown as" value=${wanted} onChange=${(event) => setWanted(event.currentTarget.value)}>
+      <select aria-label="${name} format" value=${wanted} onChange=${(event) => setWanted(event.currentTarget.value)}>
         ${FORMATS.map(([each, label]) => html`<option key=${each} value=${each}>${label}</option>`)}</select>
       <button type="button" class="plain square" title="Copy the ${name.toLowerCase()}" aria-label="Copy the ${name.toLowerCase()}"
         onClick=${() => copy((byBytes ? bare() : all()).then((it) => shown(it, wanted).text), `The ${name.toLowerCase()}`)}><${Icon} name="copy" /></button>`}
     </div>
     ${payload.schema?.problem && html`<p class="loss"><${Icon} name="warning" /><span>${payload.schema.problem}</span></p>`}
     ${view.kind === 'null' ? html`<p class="quiet">${none}</p>` : html`<${Shown} view=${view} root=${root} pick=${pick} />`}
-    ${payload.format === 'binary' && !payload.schema && html`<div class="bar"><${ChangeButton} needs=${{ topic: 'ALTER_CONFIGS', of: pick.topic }} onClick=${() => pick.onSchema(root)}>Read by a Protobuf file<//></div>`}
-    ${payload.cut && html`<div class="bar"><button type="button" onClick=${onWhole}>Show all ${bytes(payload.size)}</button><span class="quiet">The first ${bytes(bytesOf(payload).length)} are shown.</span></div>`}
+    ${payload.format === 'binary' && !payload.schema && html`<div class="bar"><${ChangeButton} needs=${{ topic: 'ALTER_CONFIGS', of: pick.topic }} onClick=${() => pick.onSchema(root)}>Decode with Protobuf<//></div>`}
+    ${payload.cut && html`<div class="bar"><button type="button" onClick=${onWhole}>Show all ${bytes(payload.size)}</button><span class="quiet">Showing the first ${bytes(bytesOf(payload).length)}.</span></div>`}
   </section>`;
 }
 
-/** JSON is coloured, and answers to clicks: on a value by a filter for it, on a name by a column. */
+/** Highlights JSON. Clicking a value adds a filter, and clicking a field name adds a column. */
 function Shown({ view, root, pick: { onFilter, onField } }) {
   const isJson = view.kind === 'json' && view.text.length <= MOST_COLOURED;
   const pieces = useMemo(() => (isJson ? layOut(view.text) : null), [isJson, view.text]);
@@ -117,14 +117,14 @@ function Shown({ view, root, pick: { onFilter, onField } }) {
     if (isName || event.target.dataset.long) onField(field.text);
     else onFilter(`${field.text} ${event.shiftKey ? '!=' : '=='} ${literal(field.raw)}`);
   };
-  return html`<pre class="json" onClick=${press} title="Click a value to filter by it, or a name to make it a column">${pieces.map(([kind, text], index) =>
+  return html`<pre class="json" onClick=${press} title="Click a value to filter by it, or a field name to add it as a column">${pieces.map(([kind, text], index) =>
     (kind ? html`<i key=${index} class=${kind} data-piece=${index} data-long=${text.length > LONGEST_LITERAL || undefined}>${text}</i>` : text))}</pre>`;
 }
 
-/** Which field of the text a piece of its layout belongs to: {text, raw}. */
+/** The JSON field that a token of the layout belongs to: {text, raw}. */
 function placeOf(text, pieces, at, root) {
   const isValue = ([kind]) => kind && kind !== 'key';
-  // A name stands for the first value in it, and the path is as long as the name is deep.
+  // For a field name, find the first value inside it, then shorten the path to that name.
   const wanted = pieces.slice(0, at).filter(isValue).length;
   let found = null;
   let seen = 0;

@@ -15,7 +15,7 @@ export const placeOf = ({ partition, offset }) => `${partition}:${offset}`;
 const CUT = '…';
 const LONGEST_LITERAL = 200;
 
-/** What was found, as rows that open; the next ones are asked for when the last come into sight. */
+/** The search results. More are requested when the last rows become visible. */
 export function MessageList({ topic, state: { matches, status, progress, places }, at, fields, chosen, onChosen, onOpen, onStep, onFilter, onProduce, onMore }) {
   const phone = usePhone();
   if (!matches.length) return html`<${Nothing} topic=${topic} status=${status} progress=${progress} places=${places} onProduce=${onProduce} />`;
@@ -34,18 +34,18 @@ const MEASURED = 100;
 const WIDEST_PX = 360;
 const marked = ({ headers, compression, transactional }) => headers.length > 0 || compression !== 'none' || transactional;
 
-/** As wide as the longest of the first rows; letters are of one width. */
+/** The width of the longest text in the first rows, in a monospace font. */
 function fitting(rows, textOf, leastPx) {
   const longest = rows.slice(0, MEASURED).reduce((most, row) => Math.max(most, textOf(row).length), 0);
   return `${Math.min(WIDEST_PX, Math.max(leastPx, 26 + Math.ceil(longest * 7.3)))}px`;
 }
 
-/** Beside an open message, and on a phone, there is room for less. */
+/** Fewer columns fit next to an open message and on a phone. */
 function columns({ at, phone, fields, chosen, choose, onFilter, matches }) {
   const short = at || phone;
   const value = { key: 'value', title: 'Value', least: 110, cell: ({ value: payload, meaning }) => (meaning ? html`<code>${meaning}</code>` : html`<${Cell} payload=${payload} none="tombstone" />`) };
   return [
-    { key: 'choose', title: 'Choose', hidden: true, spare: true, width: '38px', cell: (row) => html`<input type="checkbox" aria-label="Choose ${placeOf(row)}"
+    { key: 'choose', title: 'Select', hidden: true, spare: true, width: '38px', cell: (row) => html`<input type="checkbox" aria-label="Select ${placeOf(row)}"
       checked=${chosen.has(placeOf(row))} onChange=${(event) => choose(row, event.currentTarget.checked)} />` },
     { key: 'offset', title: 'Offset', width: phone ? '70px' : fitting(matches, ({ offset }) => String(offset), 82), number: true, cell: (row) => html`<${Link} href=${here({ at: placeOf(row) })}
       aria-current=${placeOf(row) === at ? 'true' : undefined}>${row.offset}<//>` },
@@ -54,11 +54,11 @@ function columns({ at, phone, fields, chosen, choose, onFilter, matches }) {
     { key: 'key', title: 'Key', width: phone ? '26%' : fitting(matches, ({ key }) => preview(key) || 'no key', 76), least: 76, cell: ({ key }) => html`<${Cell} payload=${key} none="no key" />` },
     ...fields.map((field, index) => ({ key: field, title: field.replace(/^value\./, ''), about: field, width: phone ? undefined : fitting(matches, (row) => row.fields?.[index] ?? '', Math.max(76, 34 + 7.5 * field.replace(/^value\./, '').length)), least: 120, cell: (row) => html`<${FieldCell} field=${field} raw=${row.fields?.[index]} onFilter=${onFilter} />` })),
     ...(at && fields.length ? [] : [value]),
-    ...(short || fields.length || !matches.slice(0, MEASURED).some(marked) ? [] : [{ key: 'marks', title: 'About', about: 'H: headers. Then the compression of its batch, and txn for what a transaction wrote', spare: true, width: '126px', cell: (row) => html`<${Marks} message=${row} />` }]),
+    ...(short || fields.length || !matches.slice(0, MEASURED).some(marked) ? [] : [{ key: 'marks', title: 'Attributes', about: 'Header count (H), batch compression, and txn for transactional records', spare: true, width: '126px', cell: (row) => html`<${Marks} message=${row} />` }]),
   ];
 }
 
-/** The present address with other entries of its query. */
+/** The current URL with changed query parameters. */
 function here(changes) {
   const parameters = new URLSearchParams(location.search);
   for (const [name, value] of Object.entries(changes)) parameters.set(name, value);
@@ -69,12 +69,12 @@ function Cell({ payload, none }) {
   return payload.format === 'null' ? html`<span class="quiet">${none}</span>` : html`<code>${preview(payload)}</code>`;
 }
 
-/** One value of JSON; what is short enough to be written into a filter can be pressed for it. */
+/** A JSON value. If it is short enough for a filter, clicking it adds one. */
 function FieldCell({ field, raw, onFilter }) {
   if (raw === null || raw === undefined) return html`<span class="quiet">–</span>`;
   const text = raw.startsWith('"') && !raw.endsWith(CUT) ? JSON.parse(raw) : raw;
   if (/^[[{]/.test(raw) || raw.endsWith(CUT) || raw.length > LONGEST_LITERAL) return html`<code>${text}</code>`;
-  return html`<button type="button" class="pick" title="Only messages with this value; with Shift only others"
+  return html`<button type="button" class="pick" title="Click to filter by this value, or Shift-click to exclude it"
     onClick=${(event) => onFilter(`${field} ${event.shiftKey ? '!=' : '=='} ${literal(raw)}`)}>${text === '' ? html`<span class="quiet">empty</span>` : text}</button>`;
 }
 
@@ -82,19 +82,19 @@ function Marks({ message }) {
   const { headers, header_count: headerCount, compression, transactional } = message;
   return html`<span class="marks">
     ${headers.length > 0 && html`<${Badge} title=${`Headers: ${headers.map(({ key }) => key).join(', ')}`}>${headerCount} H<//>`}
-    ${compression !== 'none' && html`<${Badge} title="Compression of its batch">${compression}<//>`}
-    ${transactional && html`<${Badge} tone="accent" title="Written in a transaction">txn<//>`}
+    ${compression !== 'none' && html`<${Badge} title="Batch compression">${compression}<//>`}
+    ${transactional && html`<${Badge} tone="accent" title="Produced in a transaction">txn<//>`}
   </span>`;
 }
 
 function Nothing({ topic, status, progress, places, onProduce }) {
-  // Only with the first word of the node is it settled where "from now on" begins.
-  if (status === 'following' && progress) return html`<${Empty} title="Waiting for messages" icon="messages">New messages appear here as they are written.<//>`;
+  // The start offsets of a live tail are fixed only once the broker has sent its first progress event.
+  if (status === 'following' && progress) return html`<${Empty} title="Waiting for messages" icon="messages">New messages appear here as they are produced.<//>`;
   if (status !== 'end') return status === 'failed' ? null : html`<div class="table-box" />`;
   const offline = progress?.offline_partitions.length > 0;
   if (!offline && [...places.values()].every(({ begin, end }) => begin === end)) {
-    return html`<${Empty} title="There are no messages here" icon="messages">Write one, or choose Live to see them as they come.
+    return html`<${Empty} title="No messages" icon="messages">Produce a message, or select Live to see new messages as they arrive.
       <br /><br /><${ChangeButton} needs=${{ topic: 'WRITE', of: topic }} onClick=${onProduce}><${Icon} name="plus" />Produce a message<//><//>`;
   }
-  return html`<${Empty} title="Nothing matches" icon="search">${offline ? 'Every record that can be read now was looked at; some partitions are offline.' : 'Every record between the start and the end was looked at.'}<//>`;
+  return html`<${Empty} title="No matching messages" icon="search">${offline ? 'All available records were scanned, but some partitions are offline.' : 'All records in the selected range were scanned.'}<//>`;
 }

@@ -11,19 +11,19 @@ import { Icon } from '../components/Icon.js';
 import { Problem, Waiting } from '../components/states.js';
 import { toast } from '../components/Toasts.js';
 
-// Bytes travel in base64 whatever they are, so that they arrive as they were meant.
+// All formats are sent as base64, so the bytes arrive unchanged.
 const MEDIA_TYPE = 'application/vnd.kafka.binary.v2+json';
-// The type of the topic's schema decides, whichever of the three formats is named.
+// The broker uses the type of the topic's schema, whichever of the three schema media types is sent.
 const SCHEMA_MEDIA_TYPE = 'application/vnd.kafka.avro.v2+json';
 
 const KEY_KINDS = [['null', 'No key'], ...KINDS];
-const VALUE_KINDS = [...KINDS, ['null', 'None: a tombstone']];
+const VALUE_KINDS = [...KINDS, ['null', 'Null (tombstone)']];
 const HEADER_KINDS = [...KINDS, ['null', 'null']];
 
 const spread = (json) => layOut(json)?.map(([, piece]) => piece).join('') ?? json;
 const typedHeader = ({ key, value }) => ({ name: key, ...typed(value, 'text', false) });
 
-/** Writes one message; `from` is one to begin with, or {}. */
+/** Produces one message. `from` is a message to prefill the form with, or {}. */
 export function ProduceDialog({ topic, from, partitions = 1, onDone, onClose }) {
   const [key, setKey] = useState(typed(from.key, 'null'));
   const [value, setValue] = useState(typed(from.value, 'text'));
@@ -35,7 +35,7 @@ export function ProduceDialog({ topic, from, partitions = 1, onDone, onClose }) 
   const subjects = useLoad((signal) => get('/subjects', { subjectPrefix: `${topic}-` }, signal), [topic]);
   const hasSchema = (part) => Boolean(subjects.value?.includes(`${topic}-${part}`));
   const kinds = (part, others) => (hasSchema(part) ? [BY_SCHEMA, ...others] : others);
-  useEffect(() => { // Who begins from nothing writes what the topic's readers understand.
+  useEffect(() => { // An empty form defaults to the topic's schema, which its consumers expect.
     if (hasSchema('value') && !from.value) setValue((now) => (now.text ? now : { kind: 'schema', text: '' }));
   }, [subjects.value]);
   const beside = besideSchema({ key, value }, hasSchema('key'));
@@ -53,7 +53,7 @@ export function ProduceDialog({ topic, from, partitions = 1, onDone, onClose }) 
         ? postAs(SCHEMA_MEDIA_TYPE, path`/topics/${topic}`, bodyBySchema({ key, value, ...rest }))
         : postAs(MEDIA_TYPE, path`/topics/${topic}`, { records: [{ key: encoded(key), value: encoded(value), ...rest }] }));
       if (placed.error_code) throw new Error(placed.message);
-      toast(`Written to partition ${placed.partition} at offset ${placed.offset}.`);
+      toast(`Produced to partition ${placed.partition} at offset ${placed.offset}.`);
       onDone();
       onClose();
     } catch (error) {
@@ -63,30 +63,30 @@ export function ProduceDialog({ topic, from, partitions = 1, onDone, onClose }) 
   }
 
   const change = (index, changes) => setHeaders((all) => all.map((each, at) => (at === index ? { ...each, ...changes } : each)));
-  const footer = html`${busy && html`<${Waiting} what="Waiting until it is written" />`}<button type="button" onClick=${onClose}>Cancel</button>
+  const footer = html`${busy && html`<${Waiting} what="Waiting for the acknowledgment" />`}<button type="button" onClick=${onClose}>Cancel</button>
     <button type="submit" class="primary" aria-disabled=${ready ? undefined : 'true'} title=${readOnly || undefined}>Produce</button>`;
   return html`<${Dialog} wide title="Produce to ${topic}" onClose=${onClose} onSubmit=${produce} footer=${footer}>
     <${Bytes} label="Key" kinds=${kinds('key', KEY_KINDS)} typed=${key} meant=${from.decoded?.key} onInput=${setKey} wrong=${wrong.key} rows="2" />
     <${Bytes} label="Value" kinds=${kinds('value', VALUE_KINDS)} typed=${value} meant=${from.decoded?.value} onInput=${setValue} wrong=${wrong.value} rows="8" first />
-    <${Field} class="narrow" label="Partition" kind="number" min="0" max=${partitions - 1} value=${partition} onInput=${setPartition} placeholder="by the key" name="partition" hint="Left empty, the key decides; without a key, any." />
+    <${Field} class="narrow" label="Partition" kind="number" min="0" max=${partitions - 1} value=${partition} onInput=${setPartition} placeholder="automatic" name="partition" hint="If empty, the key determines the partition. Without a key, any partition is used." />
     <section class="headers" aria-label="Headers">
-      <div class="bar"><h3>Headers</h3><button type="button" onClick=${() => setHeaders((all) => [...all, { name: '', kind: 'text', text: '' }])}><${Icon} name="plus" />Add a header</button></div>
+      <div class="bar"><h3>Headers</h3><button type="button" onClick=${() => setHeaders((all) => [...all, { name: '', kind: 'text', text: '' }])}><${Icon} name="plus" />Add header</button></div>
       ${headers.map((header, index) => html`<div class="bar" key=${index}>
         <${Field} class="line" label="Name" value=${header.name} onInput=${(name) => change(index, { name })} wrong=${header.text && wrongHeader[index]} />
-        <${Field} class="line" label="As" kind="select" options=${HEADER_KINDS} value=${header.kind} onInput=${(kind) => change(index, { kind })} />
+        <${Field} class="line" label="Format" kind="select" options=${HEADER_KINDS} value=${header.kind} onInput=${(kind) => change(index, { kind })} />
         ${header.kind !== 'null' && html`<${Field} class="line grow" label="Value" value=${header.text} onInput=${(text) => change(index, { text })} />`}
-        <button type="button" class="plain square" aria-label="Remove the header" onClick=${() => setHeaders((all) => all.filter((each, at) => at !== index))}><${Icon} name="close" /></button>
+        <button type="button" class="plain square" aria-label="Remove header" onClick=${() => setHeaders((all) => all.filter((each, at) => at !== index))}><${Icon} name="close" /></button>
       </div>`)}
     </section>
     ${failure && html`<${Problem} error=${failure} />`}
   <//>`;
 }
 
-/** `meant` is what a schema made of the bytes that the form began with: the text to change once the schema is chosen. */
+/** `meant` is the decoded form of the initial bytes. It becomes the text when the schema format is selected. */
 function Bytes({ label, kinds, typed: { kind, text, crlf }, meant, onInput, wrong, rows, first = false }) {
   const as = (next) => onInput({ kind: next, text: next === 'schema' && meant?.schema?.type ? spread(meant.text) : text, crlf });
   return html`<div class="typed">
-    <${Field} label="${label} as" kind="select" options=${kinds} value=${kind} onInput=${as} name=${`${label.toLowerCase()}-as`} />
+    <${Field} label="${label} format" kind="select" options=${kinds} value=${kind} onInput=${as} name=${`${label.toLowerCase()}-as`} />
     ${kind !== 'null' && html`<${Field} label=${label} kind="area" rows=${rows} autofocus=${first} value=${text} onInput=${(next) => onInput({ kind, text: next, crlf })} wrong=${text ? wrong : ''} name=${label.toLowerCase()} />`}
   </div>`;
 }

@@ -13,9 +13,9 @@ import { Choice } from '../components/parts.js';
 import { Field } from '../components/Field.js';
 
 const MODES = [['newest', 'Newest first'], ['oldest', 'Oldest first'], ['live', 'Live']];
-const FROM = [['', 'the start'], ['offset', 'an offset'], ['timestamp', 'a time']];
-const FROM_LIVE = [['', 'now on'], ['earliest', 'the start'], ['offset', 'an offset'], ['timestamp', 'a time']];
-const TO = [['', 'the end'], ['offset', 'an offset'], ['timestamp', 'a time']];
+const FROM = [['', 'Earliest'], ['offset', 'Offset'], ['timestamp', 'Timestamp']];
+const FROM_LIVE = [['', 'Latest'], ['earliest', 'Earliest'], ['offset', 'Offset'], ['timestamp', 'Timestamp']];
+const TO = [['', 'Latest'], ['offset', 'Offset'], ['timestamp', 'Timestamp']];
 
 function split(place = '') {
   const [kind, number = ''] = place.split(':');
@@ -28,13 +28,13 @@ function join({ kind, number }) {
   return kind;
 }
 
-/** Whether what stands in the line is an expression: as it looks, unless somebody said what it is. */
+/** Whether the search input is an expression. This is detected unless the user has set the mode. */
 const isMeant = ({ q = '', as }) => (as ? as === 'expression' : isExpression(q));
 
-/** The line as parameters of the route: text anywhere, or one more condition. */
+/** The search input as request parameters: a full-text search, or an additional condition. */
 export const searched = ({ q = '', as, filter = '' }) => (q && isMeant({ q, as }) ? { text: '', filter: allOf([...conditions(filter), q]) } : { text: q, filter });
 
-/** What is searched for: a line for text or an expression, and chosen filters as chips; nothing is asked of the node before somebody says so. */
+/** The search form: an input for text or an expression, and active filters as chips. No request is sent until it is submitted. */
 export function MessageQuery({ topic, query, partitions = 1, onSearch }) {
   const { mode = 'newest', from = '', to = '', partitions: chosen = '', key = '', value = '', header = '', isolation = '', q = '', as = '' } = query;
   useStore(zone);
@@ -42,10 +42,10 @@ export function MessageQuery({ topic, query, partitions = 1, onSearch }) {
   const [form, draw] = useState(given);
   const [more, setMore] = useState(false);
   const line = useRef(null);
-  const latest = useRef(form); // Enter may come before what was typed is drawn.
+  const latest = useRef(form); // Enter may be pressed before the typed text is rendered.
   const setForm = (next) => draw((latest.current = next));
   const address = JSON.stringify(given);
-  useEffect(() => setForm(given), [address]); // Somebody went back, or followed a link.
+  useEffect(() => setForm(given), [address]); // The user went back or followed a link.
   useKey('/', 'Search messages', () => line.current.select());
   const set = (name) => (text) => setForm({ ...latest.current, [name]: text });
   const go = (changes = {}) => {
@@ -62,9 +62,9 @@ export function MessageQuery({ topic, query, partitions = 1, onSearch }) {
   return html`<form class="message-query" onSubmit=${submit} aria-label="Search messages">
     <div class="line-of-search">
       <span class="search grow"><${Icon} name="search" size="14" />
-        <input ref=${line} type="text" name="q" class=${expression ? 'mono' : ''} aria-label="Text, or an expression" placeholder="Text, or an expression such as value.total > 100" value=${form.q}
+        <input ref=${line} type="text" name="q" class=${expression ? 'mono' : ''} aria-label="Search text or expression" placeholder="Text, or an expression such as value.total > 100" value=${form.q}
           autocomplete="off" spellcheck=${false} onInput=${(event) => setForm({ ...latest.current, q: event.currentTarget.value, as: event.currentTarget.value ? latest.current.as : '' })} />
-        ${form.q.trim() && html`<button type="button" class="meant" title="Taken as ${expression ? 'an expression' : 'text'}. Press to take it as ${expression ? 'text' : 'an expression'}"
+        ${form.q.trim() && html`<button type="button" class="meant" title="Interpreted as ${expression ? 'an expression' : 'text'}. Click to interpret it as ${expression ? 'text' : 'an expression'}"
           onClick=${() => go({ as: expression ? 'text' : 'expression' })}>${expression ? 'expression' : 'text'}</button>`}</span>
       <button type="submit" class="primary">Search</button>
       <button type="button" aria-expanded=${more ? 'true' : 'false'} onClick=${() => setMore(!more)}>More<${Icon} name=${more ? 'up' : 'down'} size="12" /></button>
@@ -72,11 +72,11 @@ export function MessageQuery({ topic, query, partitions = 1, onSearch }) {
     ${more && html`<div class="bar more-filters">
       <${Place} label="From" name="from" options=${live ? FROM_LIVE : FROM} value=${form.from} onInput=${set('from')} />
       ${!live && html`<${Place} label="To" name="to" options=${TO} value=${form.to} onInput=${set('to')} />`}
-      <${Field} class="line" label="Partitions" value=${form.partitions} onInput=${set('partitions')} placeholder=${partitions === 1 ? '0' : `all ${partitions}`} pattern="[0-9]+(,[0-9]+)*" title="Numbers with commas between them" name="partitions" />
-      <${Field} class="line" label="Key" value=${form.key} onInput=${set('key')} placeholder="has the text" name="key" />
-      <${Field} class="line" label="Value" value=${form.value} onInput=${set('value')} placeholder="has the text" name="value" />
+      <${Field} class="line" label="Partitions" value=${form.partitions} onInput=${set('partitions')} placeholder=${partitions === 1 ? '0' : `all ${partitions}`} pattern="[0-9]+(,[0-9]+)*" title="Comma-separated partition numbers" name="partitions" />
+      <${Field} class="line" label="Key" value=${form.key} onInput=${set('key')} placeholder="contains" name="key" />
+      <${Field} class="line" label="Value" value=${form.value} onInput=${set('value')} placeholder="contains" name="value" />
       <${Field} class="line" label="Header" value=${form.header} onInput=${set('header')} placeholder="text or name=text" name="header" />
-      <label class="check" title="Without records of transactions that are open or aborted"><input type="checkbox" name="committed" checked=${form.isolation === 'read_committed'}
+      <label class="check" title="Exclude records of open and aborted transactions (read_committed)"><input type="checkbox" name="committed" checked=${form.isolation === 'read_committed'}
         onChange=${(event) => go({ isolation: event.currentTarget.checked ? 'read_committed' : '' })} />Committed only</label>
     </div>`}
     <div class="bar">
@@ -89,19 +89,19 @@ export function MessageQuery({ topic, query, partitions = 1, onSearch }) {
 
 const placeWords = (place) => {
   const [kind, number] = place.split(':');
-  return kind === 'timestamp' ? time(Number(number)) : kind === 'offset' ? `offset ${number}` : 'the start';
+  return kind === 'timestamp' ? time(Number(number)) : kind === 'offset' ? `offset ${number}` : 'earliest';
 };
 
-/** Filters that are on beside the line, each with its way out: [what, its words, the query without it]. */
+/** The active filters other than the search input: [name, label, the query change that removes it]. */
 function chosenFilters({ from = '', to = '', partitions = '', key = '', value = '', header = '', isolation = '', filter = '' }) {
   const parts = conditions(filter);
   return [
     from && ['from', `From ${placeWords(from)}`, { from: '' }],
     to && ['to', `To ${placeWords(to)}`, { to: '' }],
     partitions && ['partitions', `Partition ${partitions.replaceAll(',', ', ')}`, { partitions: '' }],
-    key && ['key', `Key has “${key}”`, { key: '' }],
-    value && ['value', `Value has “${value}”`, { value: '' }],
-    header && ['header', `Header ${header.includes('=') ? header : `has “${header}”`}`, { header: '' }],
+    key && ['key', `Key contains “${key}”`, { key: '' }],
+    value && ['value', `Value contains “${value}”`, { value: '' }],
+    header && ['header', `Header ${header.includes('=') ? header : `contains “${header}”`}`, { header: '' }],
     isolation === 'read_committed' && ['isolation', 'Committed only', { isolation: '' }],
     ...parts.map((part, index) => [part, part.replace(/^value\./, ''), { filter: allOf(parts.filter((each, at) => at !== index)) }]),
   ].filter(Boolean);
@@ -109,19 +109,19 @@ function chosenFilters({ from = '', to = '', partitions = '', key = '', value = 
 
 function Chips({ query, onSearch }) {
   const chosen = chosenFilters(query);
-  return html`${chosen.map(([name, words, without]) => html`<button type="button" key=${name} class="chip" title="${name}: press to take it away" onClick=${() => onSearch(without)}>
-      <span class="cut">${words}</span><${Icon} name="close" size="12" /><span class="only-for-readers"> Take it away</span></button>`)}
-    ${chosen.length > 1 && html`<button type="button" class="link" onClick=${() => onSearch(Object.assign({}, ...chosen.map(([, , without]) => without), { filter: '' }))}>Take all away</button>`}`;
+  return html`${chosen.map(([name, words, without]) => html`<button type="button" key=${name} class="chip" title="Remove filter: ${name}" onClick=${() => onSearch(without)}>
+      <span class="cut">${words}</span><${Icon} name="close" size="12" /><span class="only-for-readers"> Remove filter</span></button>`)}
+    ${chosen.length > 1 && html`<button type="button" class="link" onClick=${() => onSearch(Object.assign({}, ...chosen.map(([, , without]) => without), { filter: '' }))}>Clear filters</button>`}`;
 }
 
-/** A place in the log: one end of it, an offset, or a time in the chosen time zone. */
+/** A bound of the search: the start or end of the log, an offset, or a timestamp in the selected time zone. */
 function Place({ label, name, options, value: { kind, number }, onInput }) {
   return html`<${Field} class="line" label=${label} kind="select" options=${options} value=${kind} onInput=${(next) => onInput({ kind: next, number: '' })} name=${name} />
     ${kind === 'offset' && html`<${Field} class="line bare" label="${label} offset" kind="number" min="0" required value=${number} onInput=${(next) => onInput({ kind, number: next })} name="${name}-offset" />`}
     ${kind === 'timestamp' && html`<${Field} class="line bare" label="${label} time" type="datetime-local" step="0.001" required value=${number} onInput=${(next) => onInput({ kind, number: next })} name="${name}-time" />`}`;
 }
 
-/** Searches that were kept under a name; they hold all that the address does, but for the open message. */
+/** Saved searches. Each holds all URL parameters except the open message. */
 function Saved({ topic }) {
   const searches = useStore(savedSearches(topic));
   const [name, setName] = useState('');
@@ -130,7 +130,7 @@ function Saved({ topic }) {
     parameters.delete('at');
     return parameters.toString();
   };
-  return html`<${Menu} label="Saved" title="Searches that this browser keeps">${(close) => {
+  return html`<${Menu} label="Saved" title="Searches saved in this browser">${(close) => {
     const save = () => {
       if (!name.trim()) return;
       saveSearch(topic, name.trim(), here());
@@ -138,11 +138,11 @@ function Saved({ topic }) {
       close();
     };
     return html`
-      ${searches.length === 0 && html`<p class="quiet">None yet. Give this one a name to keep it.</p>`}
+      ${searches.length === 0 && html`<p class="quiet">No saved searches. Enter a name to save the current one.</p>`}
       ${searches.map(({ name: each, search }) => html`<div class="row" key=${each}>
         <button type="button" class="link cut" onClick=${() => { navigate(`${location.pathname}?${search}`); close(); }}>${each}</button>
-        <button type="button" class="plain square" aria-label="Forget ${each}" onClick=${() => forgetSearch(topic, each)}><${Icon} name="close" size="14" /></button></div>`)}
-      <div class="bar"><input type="text" aria-label="Name for this search" placeholder="Name for this search" value=${name} autocomplete="off"
+        <button type="button" class="plain square" aria-label="Delete ${each}" onClick=${() => forgetSearch(topic, each)}><${Icon} name="close" size="14" /></button></div>`)}
+      <div class="bar"><input type="text" aria-label="Search name" placeholder="Search name" value=${name} autocomplete="off"
         onInput=${(event) => setName(event.currentTarget.value)} onKeyDown=${(event) => { if (event.key === 'Enter') { event.preventDefault(); save(); } }} />
         <button type="button" onClick=${save}>Save</button></div>`;
   }}<//>`;

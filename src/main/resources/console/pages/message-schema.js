@@ -5,8 +5,8 @@ import { Field } from '../components/Field.js';
 import { PlanDialog } from '../components/PlanDialog.js';
 
 /**
- * Has keys or values read by a Protobuf file, for topics whose producers know no registry: the file becomes a subject of its own, and the topic
- * names it.
+ * Decodes keys or values with a Protobuf file, for producers that use no schema registry. The file is registered as a subject, and a topic
+ * config refers to it.
  */
 export function ProtobufDialog({ topic, part, onDone, onClose }) {
   const [schema, setSchema] = useState('');
@@ -14,17 +14,17 @@ export function ProtobufDialog({ topic, part, onDone, onClose }) {
   const body = { schema, schemaType: 'PROTOBUF' };
   const configs = { [`${part}.schema.subject`]: subject };
   const take = (event) => event.currentTarget.files[0]?.text().then(setSchema);
-  return html`<${PlanDialog} title="Read ${part}s of ${topic} by a Protobuf file" action="Read by it" inputs=${[schema]} ready=${schema.trim() !== ''}
+  return html`<${PlanDialog} title="Decode ${part}s of ${topic} with Protobuf" action="Apply" inputs=${[schema]} ready=${schema.trim() !== ''}
       run=${async (dryRun) => {
         if (dryRun) return post(path`/compatibility/subjects/${subject}/versions`, body, { verbose: true });
         await post(path`/subjects/${subject}/versions`, body);
         return patch(path`/admin/topics/${topic}/configs`, { configs });
       }}
-      worth=${({ is_compatible: fits }) => fits} done="${part === 'key' ? 'Keys' : 'Values'} of ${topic} are read by this file." onDone=${onDone} onClose=${onClose}
+      worth=${({ is_compatible: fits }) => fits} done="${part === 'key' ? 'Keys' : 'Values'} of ${topic} are now decoded with this schema." onDone=${onDone} onClose=${onClose}
       plan=${({ is_compatible: fits, messages = [] }) => (fits
-        ? html`<p>Everybody who looks at the topic sees its ${part}s as the first message of this file. The records stay as they are.</p>`
+        ? html`<p>The ${part}s of this topic will be decoded as the first message type in this file, for all users. The stored records are not modified.</p>`
         : messages.map((message) => html`<p key=${message}>${message}</p>`))}>
     <label>File <input type="file" accept=".proto" aria-label="Protobuf file" onChange=${take} /></label>
-    <${Field} label="Or its text" kind="area" rows="12" class="code" name="schema" value=${schema} onInput=${setSchema} placeholder=${'syntax = "proto3";\nmessage Order { int32 id = 1; }'} />
+    <${Field} label="Or paste the schema" kind="area" rows="12" class="code" name="schema" value=${schema} onInput=${setSchema} placeholder=${'syntax = "proto3";\nmessage Order { int32 id = 1; }'} />
   <//>`;
 }

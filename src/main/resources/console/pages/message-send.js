@@ -13,13 +13,13 @@ import { Loading, Problem } from '../components/states.js';
 import { messagesHref } from './links.js';
 
 const SHOWN = 3;
-const TIMES = [['true', 'Keep theirs'], ['', 'The time of writing']];
-const PARTITIONS = [['', 'By their keys'], ['true', 'The same numbers']];
+const TIMES = [['true', 'Keep original'], ['', 'Use current time']];
+const PARTITIONS = [['', 'Partition by key'], ['true', 'Keep original']];
 
-/** Searches and sends take the same parameters, but for what is about an answer. */
+/** Sending takes the same parameters as searching, except those that shape the response. */
 const filters = ({ from, to, partitions, text, key, value, header, filter, isolation, decode }) => ({ from, to, partitions, text, key, value, header, filter, isolation, decode });
 
-/** Writes messages to another topic, with the same bytes: those that were chosen, or all that a search finds. First it says how many. */
+/** Copies the selected messages, or all matches of a search, unchanged to another topic. A dry run counts them first. */
 export function SendDialog({ topic, query, records, target: given = '', onClose }) {
   const [form, setForm] = useState({ target: given, rate: '', keep_time: 'true', keep_partition: '' });
   const [state, setState] = useState({ status: 'planning', told: null, error: null });
@@ -29,7 +29,7 @@ export function SendDialog({ topic, query, records, target: given = '', onClose 
   const what = records.length ? { records: records.map(({ partition, offset }) => `${partition}:${offset}`).join(',') } : filters(query);
   const set = (name) => (text) => setForm((before) => ({ ...before, [name]: text }));
 
-  /** Runs until the node is done or the dialog is closed: then the node stops, too. */
+  /** Runs until the broker finishes or the dialog is closed, which also stops the broker's work. */
   async function run(target, more, status) {
     abort.current?.abort();
     const own = new AbortController();
@@ -64,21 +64,21 @@ export function SendDialog({ topic, query, records, target: given = '', onClose 
   const footer = html`${readOnly && html`<span class="push quiet">${readOnly}</span>`}
     <button type="button" onClick=${onClose}>${sends ? 'Stop' : status === 'done' ? 'Close' : 'Cancel'}</button>
     ${status !== 'done' && html`<button type="submit" class="primary" disabled=${!ready}>${sends ? 'Sending …' : `Send ${found.current ? count(found.current) : ''}`}</button>`}`;
-  return html`<${Dialog} title="Send messages of ${topic} on" onClose=${onClose} onSubmit=${send} footer=${footer}>
+  return html`<${Dialog} title="Send messages from ${topic}" onClose=${onClose} onSubmit=${send} footer=${footer}>
     <div class="fields">
-      <div class="wide"><${Field} label="To topic" name="target" value=${form.target} onInput=${set('target')} list="send-topics" required autofocus disabled=${sends}
-        hint="Keys, values and headers arrive with the same bytes." wrong=${form.target.trim() === topic ? 'This is the topic that they come from: each will be there twice.' : ''} />
+      <div class="wide"><${Field} label="Target topic" name="target" value=${form.target} onInput=${set('target')} list="send-topics" required autofocus disabled=${sends}
+        hint="Keys, values and headers are copied unchanged." wrong=${form.target.trim() === topic ? 'This is the source topic. The messages will be duplicated.' : ''} />
         <datalist id="send-topics">${topics.value?.topics.map(({ name }) => html`<option key=${name} value=${name} />`)}</datalist></div>
-      <${Field} label="Most a second" kind="number" min="1" name="rate" placeholder="as fast as it goes" value=${form.rate} onInput=${set('rate')} disabled=${sends} />
+      <${Field} label="Max messages/s" kind="number" min="1" name="rate" placeholder="unlimited" value=${form.rate} onInput=${set('rate')} disabled=${sends} />
       <${Field} label="Timestamps" kind="select" options=${TIMES} name="keep_time" value=${form.keep_time} onInput=${set('keep_time')} disabled=${sends} />
       <${Field} label="Partitions" kind="select" options=${PARTITIONS} name="keep_partition" value=${form.keep_partition} onInput=${set('keep_partition')} disabled=${sends} />
     </div>
-    ${status === 'planning' && html`<${Loading} what=${told ? `${plural(told.sent, 'message')} so far` : 'Counting what matches'} />`}
+    ${status === 'planning' && html`<${Loading} what=${told ? `${plural(told.sent, 'message')} so far` : 'Counting matching messages'} />`}
     ${(status === 'planned' || sends || status === 'done') && told && html`<div class="plan" aria-live="polite">
       <p>${status === 'planned'
-        ? html`<strong>${plural(told.sent, 'message')}</strong>, ${bytes(told.sent_bytes)}, would be written${records.length ? '' : ': all that match the search now'}.`
-        : html`<strong>${count(told.sent)}</strong> of ${count(found.current)} are written${status === 'done' ? html`. <${Link} href=${messagesHref(target.trim())} onClick=${onClose}>Look at them<//>` : ''}.`}</p>
-      ${sends && html`<span class="meter" role="img" aria-label="Written"><i style=${{ width: `${(100 * told.sent) / Math.max(1, found.current)}%` }} /></span>`}
+        ? html`<strong>${plural(told.sent, 'message')}</strong>, ${bytes(told.sent_bytes)}, will be sent${records.length ? '' : ' (all current matches)'}.`
+        : html`<strong>${count(told.sent)}</strong> of ${count(found.current)} sent${status === 'done' ? html`. <${Link} href=${messagesHref(target.trim())} onClick=${onClose}>View messages<//>` : ''}.`}</p>
+      ${sends && html`<span class="meter" role="img" aria-label="Progress"><i style=${{ width: `${(100 * told.sent) / Math.max(1, found.current)}%` }} /></span>`}
       ${records.slice(0, SHOWN).map((each) => html`<code class="cut" key=${`${each.partition}:${each.offset}`}>${each.partition}:${each.offset} ${preview(each.key)} ${preview(each.value)}</code>`)}
     </div>`}
     ${error && html`<${Problem} error=${error} />`}

@@ -15,7 +15,7 @@ const COLUMNS = [
   { key: 'partitions', title: 'Partitions', number: true, width: '120px', cell: ({ partitions }) => count(partitions) },
 ];
 
-/** Which topic's messages? */
+/** Selects the topic whose messages to browse. */
 export default function MessagesTopicsPage() {
   const [{ search = '' }, setQuery] = useQuery();
   const pages = usePages(async (page, signal) => {
@@ -23,7 +23,7 @@ export default function MessagesTopicsPage() {
     return { total: found.total, rows: found.topics };
   }, [search], { pageSize: PAGE_SIZE });
   return html`<${Page} fills>
-    <${PageHead} title="Messages" about="Of which topic?" />
+    <${PageHead} title="Messages" about="Select a topic to browse its messages." />
     <div class="bar"><${SearchBox} label="Search topics" value=${search} onSearch=${(text) => setQuery({ search: text })} /></div>
     <${TopicList} pages=${pages} search=${search} />
   <//>`;
@@ -33,8 +33,8 @@ function TopicList({ pages, search }) {
   if (pages.total === undefined) return pages.error ? html`<${Failed} error=${pages.error} retry=${pages.reload} />` : html`<${Loading} />`;
   if (pages.total === 0) {
     return search
-      ? html`<${Empty} title="No topic has “${search}” in its name">Every part of a name is looked at, in capitals or not.<//>`
-      : html`<${Empty} title="There are no topics yet" icon="messages">Messages appear here once there is a topic.<//>`;
+      ? html`<${Empty} title="No topics match “${search}”">The search is case-insensitive and matches any part of a name.<//>`
+      : html`<${Empty} title="No topics" icon="messages">Create a topic to produce and browse messages.<//>`;
   }
   return html`<${VirtualTable} label="Topics" columns=${COLUMNS} pages=${pages} rowKey=${({ id }) => id} />`;
 }

@@ -8,7 +8,7 @@ import { MessageSearch, searchUrl } from '../lib/message-search.js';
 import { useLack } from '../lib/rights.js';
 import { Link, setQuery, useQuery } from '../lib/router.js';
 import { useStore } from '../lib/store.js';
-import { count } from '../lib/format.js';
+import { count, plural } from '../lib/format.js';
 import { Icon } from '../components/Icon.js';
 import { Menu } from '../components/Menu.js';
 import { Page } from '../components/Page.js';
@@ -31,18 +31,18 @@ const TIMELINE_MS = 15_000;
 /** partition:offset */
 const PLACE = /^\d+:\d+$/;
 
-/** What the address asks for, as parameters of the route: newest first unless something else is said. */
+/** The URL parameters as request parameters. The default order is newest first. */
 function request({ mode = 'newest', from = '', to = '', partitions, key, value, header, isolation, fields, ...line }) {
   const wanted = { partitions, key, value, header, isolation, fields, ...searched(line), decode: true };
   if (mode === 'live') return { ...wanted, follow: true, from: from || 'latest' };
   const filtered = FILTERS.some((name) => wanted[name]);
-  // Without a filter everything matches: it comes in portions. With one, all matches are looked for.
+  // Without a filter, every record matches, so results are paged. With a filter, the search finds all matches.
   return { ...wanted, order: mode, from: from || 'earliest', to, limit: filtered ? '' : FIRST };
 }
 
 const timeOf = (place = '') => (place.startsWith('timestamp:') ? Number(place.slice(10)) : null);
 
-/** Messages of one topic: found, followed, looked at, written, sent on. */
+/** Searches, tails, shows, produces and forwards the messages of one topic. */
 export default function MessagesPage({ params: { topic } }) {
   const [query] = useQuery();
   const search = useMemo(() => new MessageSearch(), []);
@@ -67,7 +67,7 @@ export default function MessagesPage({ params: { topic } }) {
   const ask = (changes) => {
     const before = location.search;
     setQuery(changes, { replace: false });
-    if (location.search === before) begin(); // Otherwise the new address begins it.
+    if (location.search === before) begin(); // Otherwise the URL change starts the search.
   };
   const filterBy = (condition) => ask({ filter: also(rest.filter ?? '', condition) });
   const fields = splitFields(rest.fields);
@@ -85,20 +85,20 @@ export default function MessagesPage({ params: { topic } }) {
   useKey('x', 'Stop the search', () => search.stop());
   useKey('n', 'Produce a message', () => setForm({}));
   useKey('ArrowDown', 'Next message', () => step(at ? 1 : 0));
-  useKey('ArrowUp', 'Message before', () => at && step(-1));
+  useKey('ArrowUp', 'Previous message', () => at && step(-1));
   useKey('Escape', 'Close the message', () => open(null));
 
   if (described.error?.status === 404) return html`<${Page}><${PageHead} title=${topic} /><${Failed} error=${described.error} about=${{ list: 'topics', name: topic, href: messagesHref }} /><//>`;
   const masked = lack && state.status !== 'failed';
   const partitions = described.value?.partitions.length;
   const whole = { ...wanted, follow: '', limit: '', from: wanted.follow ? 'earliest' : wanted.from, export: true };
-  const matches = chosen.size ? `${count(chosen.size)} chosen` : 'All that match';
+  const matches = chosen.size ? plural(chosen.size, 'selected message') : 'all matching messages';
   return html`<${Page} fills>
-    <${PageHead} title=${topic} about=${html`<${Link} href=${path`/console/topics/${topic}`}>About the topic<//>${masked && html` <${Badge} title="They are shown as ***. Who may read the topic sees them.">Some fields are hidden from you<//>`}`}>
-      <${Menu} label="Export" icon="download" title="Everything that matches, in full">${(close) => html`
-        <a href=${searchUrl(topic, { ...whole, fields: '' })} download onClick=${close}>Lines of JSON<small>.ndjson</small></a>
-        <a href=${searchUrl(topic, { ...whole, format: 'csv' })} download onClick=${close}>Table for spreadsheets<small>.csv</small></a>`}<//>
-      <${ChangeButton} needs=${{ topic: 'READ', of: topic }} onClick=${() => setSending({ records: [...chosen.values()] })} title="${matches}, to another topic"><${Icon} name="send" />Send${chosen.size > 0 && ` ${count(chosen.size)}`}<//>
+    <${PageHead} title=${topic} about=${html`<${Link} href=${path`/console/topics/${topic}`}>Topic details<//>${masked && html` <${Badge} title="Masked fields are shown as ***. Viewing them requires READ on the topic.">Some fields are masked<//>`}`}>
+      <${Menu} label="Export" icon="download" title="Export all matching messages in full">${(close) => html`
+        <a href=${searchUrl(topic, { ...whole, fields: '' })} download onClick=${close}>JSON Lines<small>.ndjson</small></a>
+        <a href=${searchUrl(topic, { ...whole, format: 'csv' })} download onClick=${close}>CSV<small>.csv</small></a>`}<//>
+      <${ChangeButton} needs=${{ topic: 'READ', of: topic }} onClick=${() => setSending({ records: [...chosen.values()] })} title="Send ${matches} to another topic"><${Icon} name="send" />Send${chosen.size > 0 && ` ${count(chosen.size)}`}<//>
       <${ChangeButton} needs=${{ topic: 'WRITE', of: topic }} class="primary" onClick=${() => setForm({})}><${Icon} name="plus" />Produce<//>
     <//>
     <${MessageQuery} topic=${topic} query=${rest} partitions=${partitions} onSearch=${ask} />
@@ -116,7 +116,7 @@ export default function MessagesPage({ params: { topic } }) {
   <//>`;
 }
 
-/** Fields are separated by commas, which may also stand in their names: value.a,value["b,c"]. */
+/** Fields are separated by commas, which can also occur in their names: value.a,value["b,c"]. */
 function splitFields(text = '') {
   return text.match(/(?:[^,["]|\["(?:[^"\\]|\\.)*"\]|\[\d+\])+/g) ?? [];
 }

@@ -8,28 +8,28 @@ import { Badge, PageHead } from '../components/parts.js';
 import { Empty, Loaded } from '../components/states.js';
 import { topicLink } from './links.js';
 
-/** Below a second a mirror has everything, as far as a person can tell. */
-const behind = (ms) => (ms < 1_000 ? html`<span class="quiet">nothing</span>` : duration(ms));
+/** A lag below one second is shown as none. */
+const behind = (ms) => (ms < 1_000 ? html`<span class="quiet">none</span>` : duration(ms));
 
 const columns = [
   { key: 'topic', title: 'Topic', least: 140, cell: ({ topic }) => topicLink(topic) },
   { key: 'state', title: 'State', width: '104px', cell: ({ state, troubles }) => html`<${Badge} tone=${troubles.length ? 'bad' : state === 'follows' ? 'good' : ''}
-    title=${troubles[0] ?? (state === 'follows' ? 'Gets its records from the other cluster' : 'Can be written here')}>${troubles.length ? 'stalled' : state === 'follows' ? 'copied' : 'promoted'}<//>` },
-  { key: 'size', title: 'Size here', number: true, width: '120px', spare: true, cell: ({ bytes: size, state }) => (state === 'follows' ? bytes(size) : '–') },
-  { key: 'missing', title: 'Missing', about: 'Records that the other cluster has and this one has not', number: true, width: '90px', cell: ({ records_behind: records, state, lag_known: known }) => (state !== 'follows' ? '–' : known ? count(records) : 'unknown') },
-  { key: 'behind', title: 'Behind', about: 'How long ago this cluster had everything', width: '120px', spare: true, cell: ({ ms_behind: ms, state }) => (state === 'follows' ? behind(ms) : '–') },
+    title=${troubles[0] ?? (state === 'follows' ? 'Replicates records from the source cluster' : 'Writable in this cluster')}>${troubles.length ? 'stalled' : state === 'follows' ? 'mirroring' : 'promoted'}<//>` },
+  { key: 'size', title: 'Local size', number: true, width: '120px', spare: true, cell: ({ bytes: size, state }) => (state === 'follows' ? bytes(size) : '–') },
+  { key: 'missing', title: 'Lag', about: 'Records in the source cluster that are not mirrored yet', number: true, width: '90px', cell: ({ records_behind: records, state, lag_known: known }) => (state !== 'follows' ? '–' : known ? count(records) : 'unknown') },
+  { key: 'behind', title: 'Time lag', about: 'Time since the mirror topic was last caught up', width: '120px', spare: true, cell: ({ ms_behind: ms, state }) => (state === 'follows' ? behind(ms) : '–') },
 ];
 
 const withTroubles = (topic) => ({ ...topic, troubles: topic.partitions.map(({ trouble }) => trouble).filter(Boolean) });
 
-/** What a takeover would lose now, in words. */
+/** Describes what a failover would lose now. */
 function Loss({ link }) {
-  if (link.following === 0) return 'Everything that came from there is this cluster’s own.';
-  if (link.paused) return 'The link is paused. A failover now would lose what was written to the source since.';
+  if (link.following === 0) return 'No topics are being mirrored. All topics from this source have been promoted.';
+  if (link.paused) return 'The link is paused. A failover now would lose the records produced to the source since it was paused.';
   if (!link.lag_known) return 'It is unknown how many records a failover would lose now.';
-  if (link.ms_behind < 1_000) return link.troubles.length ? 'A failover now would lose what the errors below keep from being mirrored.' : 'A failover now would lose nothing.';
+  if (link.ms_behind < 1_000) return link.troubles.length ? 'A failover now would lose the data that is not mirrored because of the errors below.' : 'A failover now would lose no records.';
   const worst = link.topics.reduce((one, other) => (other.ms_behind > one.ms_behind ? other : one));
-  return `A failover now would lose what was written to ${worst.topic} in the last ${duration(link.ms_behind)}.`;
+  return `A failover now would lose the records produced to ${worst.topic} in the last ${duration(link.ms_behind)}.`;
 }
 
 function Mirror({ link }) {
@@ -48,13 +48,13 @@ async function everything(signal) {
   return Promise.all(mirrors.map(({ name }) => get(path`/admin/mirrors/${name}`, {}, signal)));
 }
 
-/** Topics that are copied from other clusters: how far they are, and what keeps them. */
+/** Mirror topics, with their replication lag and errors. */
 export default function MirrorsPage() {
   const load = useLoad(everything, [], { everyMs: 5_000 });
   return html`<${Page}>
-    <${PageHead} title="Mirrors" about=${load.value ? plural(load.value.length, 'other cluster') : ' '} />
-    <${Loaded} from=${load} what="Looking at mirrors">${(links) => (links.length === 0
-      ? html`<${Empty} icon="link" title="Nothing is copied from other clusters"><code>millrace mirror create</code> begins to, <code>millrace migrate</code> leads a Kafka over.<//>`
+    <${PageHead} title="Mirrors" about=${load.value ? plural(load.value.length, 'mirror link') : ' '} />
+    <${Loaded} from=${load} what="Loading mirrors">${(links) => (links.length === 0
+      ? html`<${Empty} icon="link" title="No mirrors">Run <code>millrace mirror create</code> to mirror topics from another cluster, or <code>millrace migrate</code> to migrate a Kafka cluster.<//>`
       : links.map((link) => html`<${Mirror} key=${link.name} link=${link} />`))}<//>
   <//>`;
 }

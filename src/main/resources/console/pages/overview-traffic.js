@@ -4,18 +4,18 @@ import { get, path } from '../lib/api.js';
 import { useLoad } from '../lib/load.js';
 import { merge, recall, remember } from '../lib/history.js';
 import { useQuery } from '../lib/router.js';
-import { bytesPerSecond, millis } from '../lib/format.js';
+import { brokerNames, bytesPerSecond, millis } from '../lib/format.js';
 import { Chart } from '../components/Chart.js';
 import { Choice, Panel } from '../components/parts.js';
 import { Problem } from '../components/states.js';
 
-const RANGES = [['hour', 'Last hour'], ['day', 'Last day']];
+const RANGES = [['hour', 'Last hour'], ['day', 'Last 24 hours']];
 const NOTHING = { time_ms: [], records_in: [], bytes_in: [], bytes_out: [], produce_p99_ms: [], fetch_p99_ms: [], flush_p99_ms: [] };
 
 /**
- * The traffic of all brokers together, or of the one that the address names, with the past that the brokers remember.
+ * The traffic history of all brokers combined, or of the broker selected in the URL.
  *
- * @param away those of them that are gone: others remember their past, up to the last minute
+ * @param away the brokers that are down; other brokers keep their history, up to the last minute
  */
 export function useTraffic(brokers, away = []) {
   const [query, setQuery] = useQuery();
@@ -42,7 +42,7 @@ export function useTraffic(brokers, away = []) {
 /** Throughput and latency of one broker. */
 export const BrokerTraffic = ({ broker }) => html`<${Traffic} traffic=${useTraffic([broker])} />`;
 
-/** Throughput and latency, and the choice of whose and since when. */
+/** Throughput and latency charts, with selectors for the broker and the time range. */
 export function Traffic({ traffic: { brokers, chosen, range, setQuery, of, error, series, missing } }) {
   const throughput = useMemo(() => [
     { label: 'in', values: series.bytes_in, color: '--series-1', fill: '--series-fill' },
@@ -54,16 +54,16 @@ export function Traffic({ traffic: { brokers, chosen, range, setQuery, of, error
   ], [series]);
   return html`
     <div class="bar">
-      <${Choice} label="Time" options=${RANGES} value=${range} onChange=${(value) => setQuery({ range: value === 'hour' ? '' : value })} />
+      <${Choice} label="Time range" options=${RANGES} value=${range} onChange=${(value) => setQuery({ range: value === 'hour' ? '' : value })} />
       ${brokers.length > 1 && html`<${Choice} label="Brokers" value=${String(chosen ?? '')}
         options=${[['', 'All brokers'], ...brokers.map((id) => [String(id), `Broker ${id}`])]} onChange=${(broker) => setQuery({ broker })} />`}
     </div>
     <${Problem} error=${error} />
-    ${missing.length > 0 && html`<p class="quiet">Without broker ${missing.join(', ')}: ${missing.length > 1 ? 'they are' : 'it is'} away, and nobody else remembers what went through ${missing.length > 1 ? 'them' : 'it'}.</p>`}
+    ${missing.length > 0 && html`<p class="quiet">${brokerNames(missing)} ${missing.length > 1 ? 'are' : 'is'} down and not included. No other broker has ${missing.length > 1 ? 'their' : 'its'} traffic history.</p>`}
     <div class="columns">
-      <${Panel} title="Throughput of ${of}"><div class="inside">
+      <${Panel} title="Throughput (${of})"><div class="inside">
         <${Chart} steps="bytes" label="Throughput" times=${series.time_ms} format=${bytesPerSecond} series=${throughput} /></div><//>
-      <${Panel} title="Latency of ${of}, p99"><div class="inside">
+      <${Panel} title="p99 latency (${of})"><div class="inside">
         <${Chart} label="Latency" times=${series.time_ms} format=${millis} series=${latency} /></div><//>
     </div>`;
 }

@@ -16,38 +16,38 @@ import { BrokerDisks, BrokerState } from './brokers.js';
 import { brokerHref } from './links.js';
 import { Traffic, useTraffic } from './overview-traffic.js';
 
-/** First what is wrong, then where it runs, then how it goes. */
+/** Current problems, brokers and traffic, in that order. */
 export default function OverviewPage() {
   const cluster = useCluster();
   const refusal = useRefusal();
   useEffect(() => {
-    // This is where everybody arrives: who may not see the cluster begins with the topics.
+    // This is the landing page. Users who cannot describe the cluster are redirected to the topics.
     if (refusal) navigate('/console/topics', { replace: true });
   }, [refusal]);
   const disks = useLoad((signal) => get('/admin/disks', {}, signal), [], { everyMs: 15_000 });
   const alerts = useAlerts();
   if (refusal) return html`<${Page} />`;
-  if (!cluster) return html`<${Page}><${PageHead} title="Overview" /><${ClusterUnseen} what="Asking the node how the cluster is" /><//>`;
+  if (!cluster) return html`<${Page}><${PageHead} title="Overview" /><${ClusterUnseen} what="Loading cluster status" /><//>`;
   const { brokers, counts } = cluster;
   return html`<${Page}>
     <${PageHead} title="Overview" about=${`${plural(brokers.length, 'broker')}, ${plural(counts.topics, 'topic')}, ${plural(counts.partitions, 'partition')}`} />
-    <${Loaded} from=${alerts} what="Looking for what is wrong">${(found) => html`<${Standing} found=${found} cluster=${cluster} />`}<//>
+    <${Loaded} from=${alerts} what="Loading alerts">${(found) => html`<${Standing} found=${found} cluster=${cluster} />`}<//>
     <${Panel} title="Brokers"><${Table} bare label="Brokers" columns=${brokerColumns(disks.value)} rows=${brokers} rowKey=${({ id }) => id} /><//>
     <${Now} cluster=${cluster} />
   <//>`;
 }
 
-/** One list of what is wrong; one green line when that is nothing. */
+/** The list of current problems, or one green line if there are none. */
 function Standing({ found, cluster }) {
   const wrong = findings(found);
   const down = cluster.brokers.some(({ state }) => state === 'UNREACHABLE');
   const muted = found.alerts.filter((alert) => alert.muted).length;
-  return html`<section class="standing-now" aria-label="What is wrong now">
+  return html`<section class="standing-now" aria-label="Current problems">
     ${wrong.length > 0
-      ? html`<${Findings} label="What is wrong now" alerts=${wrong} />`
-      : !down && html`<p class="all-well"><${Icon} name="check" /><span><strong>All is well.</strong> ${cluster.brokers.length === 1 ? 'The broker answers' : `All ${count(cluster.brokers.length)} brokers answer`}, and no partition, disk or group needs anybody.</span></p>`}
-    ${wrong.some(({ young }) => young) && html`<p class="quiet">Grey lines have just begun. They go away by themselves if a broker is only restarting.</p>`}
-    ${found.notices.length > 0 && html`<${Findings} label="Worth knowing" alerts=${found.notices} />`}
+      ? html`<${Findings} label="Current problems" alerts=${wrong} />`
+      : !down && html`<p class="all-well"><${Icon} name="check" /><span><strong>The cluster is healthy.</strong> ${cluster.brokers.length === 1 ? 'The broker is online' : `All ${count(cluster.brokers.length)} brokers are online`}, and no partition, disk or group needs attention.</span></p>`}
+    ${wrong.some(({ young }) => young) && html`<p class="quiet">Problems shown in gray have just started. If a broker restart caused them, they clear automatically.</p>`}
+    ${found.notices.length > 0 && html`<${Findings} label="Notices" alerts=${found.notices} />`}
     ${muted > 0 && html`<p class="quiet"><${Link} href="/console/alerts">${plural(muted, 'alert is', 'alerts are')} muted<//></p>`}
   </section>`;
 }
@@ -56,11 +56,11 @@ const brokerColumns = (disks) => [
   { key: 'id', title: 'Broker', width: '70px', cell: ({ id }) => html`<${Link} href=${brokerHref(id)} aria-label="Broker ${id}">${id}<//>` },
   { key: 'state', title: 'State', width: '210px', cell: (broker) => html`<${BrokerState} broker=${broker} silent=${disks?.unanswered.includes(broker.id)} />` },
   { key: 'disk', title: 'Disks', cell: ({ id }) => html`<${BrokerDisks} disks=${disks?.disks.filter(({ broker }) => broker === id)} unknown=${disks?.unanswered.includes(id)} />` },
-  { key: 'leads', title: 'Leads', spare: true, number: true, width: '90px', cell: ({ leads }) => orUnknown(count, leads) },
+  { key: 'leads', title: 'Leaders', spare: true, number: true, width: '90px', cell: ({ leads }) => orUnknown(count, leads) },
   { key: 'replicas', title: 'Replicas', spare: true, number: true, width: '100px', cell: ({ replicas }) => count(replicas) },
 ];
 
-/** How it goes: figures of what was last, and charts of what was before that. */
+/** The latest traffic metrics and their history. */
 function Now({ cluster }) {
   const traffic = useTraffic(cluster.brokers.map(({ id }) => id), cluster.brokers.filter(({ state }) => state !== 'ACTIVE').map(({ id }) => id));
   const silent = [...new Set([...traffic.silent, ...cluster.brokers.filter(({ id, state }) => state === 'UNREACHABLE' && (traffic.chosen ?? id) === id).map(({ id }) => id)])];
@@ -73,7 +73,7 @@ function Now({ cluster }) {
       <${Figure} name="In${whose}" note=${without || perSecond(last('records_in')).replace('/s', ' records/s')}>${orUnknown(bytesPerSecond, last('bytes_in'))}<//>
       <${Figure} name="Out${whose}" note="to consumers">${orUnknown(bytesPerSecond, last('bytes_out'))}<//>
       <${Figure} name="Produce p99" note="flush ${millis(last('flush_p99_ms') || null)}">${without ? 'unknown' : millis(last('produce_p99_ms') || null)}<//>
-      <${Figure} name="Fetch p99" note="with its wait">${without ? 'unknown' : millis(last('fetch_p99_ms') || null)}<//>
+      <${Figure} name="Fetch p99" note="includes wait time">${without ? 'unknown' : millis(last('fetch_p99_ms') || null)}<//>
     </dl>
     <${Traffic} traffic=${traffic} />`;
 }

@@ -1,4 +1,4 @@
-// What can be done to partitions. Each shows the node's plan first.
+// Dialogs that change partitions. Each shows the broker's plan first.
 import { useState } from '../vendor/preact-hooks.js';
 import { html } from '../lib/html.js';
 import { useCluster } from '../lib/live.js';
@@ -14,21 +14,21 @@ const id = ({ topic, partition }) => `${topic}-${partition}`;
 
 const brokersOf = (ids) => `broker${ids.length > 1 ? 's' : ''} ${ids.join(', ')}`;
 
-/** What the node answered for each partition, beside what there is now. */
+/** The planned state of each partition, next to its current state. */
 function Plan({ partitions, before, children }) {
   const now = new Map(before.map((each) => [id(each), each]));
   const columns = [
     { key: 'partition', title: 'Partition', cell: (row) => id(row) },
-    { key: 'now', title: 'Now', cell: (row) => html`<${Nodes} partition=${now.get(id(row))} />` },
-    { key: 'then', title: 'Then', cell: (row) => (row.message ? html`<span class="quiet">${row.message}</span>` : html`<${Nodes} partition=${row} />`) },
+    { key: 'now', title: 'Current', cell: (row) => html`<${Nodes} partition=${now.get(id(row))} />` },
+    { key: 'then', title: 'Planned', cell: (row) => (row.message ? html`<span class="quiet">${row.message}</span>` : html`<${Nodes} partition=${row} />`) },
   ];
   return html`<p>${children}</p><${Table} label="Plan" columns=${columns} rows=${partitions} rowKey=${id} />`;
 }
 
-/** How many partitions a plan or its outcome changes; the others say why not. */
+/** The number of partitions that a plan or result changes. The others have an error message. */
 const changed = (plan) => plan.partitions.filter(({ message }) => !message).length;
 
-/** An outcome that changes nothing is a failure, with the node's reason: nobody may read that it was done. */
+/** Turns a result that changed nothing into an error with the broker's reason, so that it is not reported as a success. */
 export function carriedOut(result, instead) {
   if (!changed(result)) throw new Error(instead ?? result.partitions[0]?.message ?? 'Nothing was changed.');
   return result;
@@ -40,53 +40,52 @@ export function ElectDialog({ partitions, onDone, onClose }) {
       const result = await post('/admin/elections', { kind: 'preferred', partitions: partitions.map(named) }, { dry_run: dryRun });
       return dryRun ? result : carriedOut(result);
     }}
-    done=${(result) => `${plural(changed(result), 'partition')} got a new leader.`}
+    done=${(result) => `Elected a new leader for ${plural(changed(result), 'partition')}.`}
     plan=${(plan) => html`<${Plan} partitions=${plan.partitions} before=${partitions}>${plural(changed(plan), 'partition')} of ${plan.partitions.length}
-      ${' '}would be led by the first of the replicas. ${partitions.some(({ leader }) => leader < 0) ? 'Those that are offline stay so until a broker that has their records is back.' : 'Clients go on by themselves.'}<//>`} />`;
+      ${' '}will be led by the preferred replica. ${partitions.some(({ leader }) => leader < 0) ? 'Offline partitions stay offline until a broker that has their records returns.' : 'Clients switch to the new leaders automatically.'}<//>`} />`;
 }
 
-/** For a partition none of whose in-sync replicas is left: one of the others leads, and what only the lost ones had is gone. */
+/** For a partition with no in-sync replica available. An out-of-sync replica becomes leader, and the records that it lacks are lost. */
 export function UncleanElectDialog({ partition, onDone, onClose }) {
-  return html`<${PlanDialog} title="Elect a leader that was not in sync" action="Elect, and lose records" confirm=${id(partition)} worth=${changed}
+  return html`<${PlanDialog} title="Unclean leader election" action="Elect and accept data loss" confirm=${id(partition)} worth=${changed}
     onDone=${onDone} onClose=${onClose}
     run=${async (dryRun) => {
       const result = await post('/admin/elections', { kind: 'unclean', partitions: [named(partition)] }, { dry_run: dryRun });
       return dryRun ? result : carriedOut(result);
     }}
     done="${id(partition)} has a leader again."
-    plan=${(plan) => html`<${Plan} partitions=${plan.partitions} before=${[partition]}>No replica that was in sync is there.
-      One of the others would lead: acknowledged records that it lacks are lost for good. If an in-sync replica can come back, wait for it.<//>`} />`;
+    plan=${(plan) => html`<${Plan} partitions=${plan.partitions} before=${[partition]}>No in-sync replica is available.
+      An out-of-sync replica will become the leader, and acknowledged records that it does not have will be permanently lost. If an in-sync replica can be recovered, wait for it.<//>`} />`;
 }
 
 /**
- * For a partition all of whose replicas are on brokers that are away for good: another broker gets it, and it begins anew without its records.
- * That is a move to that broker and an election there.
+ * For a partition whose replicas are all permanently lost. Recreates it without its records by reassigning it to another broker and
+ * running an unclean election there.
  */
-export function BeginAnewDialog({ partition, onDone, onClose }) {
+export function RecreateDialog({ partition, onDone, onClose }) {
   const ready = useCluster((cluster) => cluster.brokers.filter(({ state, draining }) => state === 'ACTIVE' && !draining).map(({ id: broker }) => broker)) ?? [];
   const [broker, setBroker] = useState(String(ready[0] ?? ''));
-  const from = partition.replicas.join(', ');
-  return html`<${PlanDialog} title="Begin ${id(partition)} anew" action="Begin anew, without its records" confirm=${id(partition)} ready=${broker !== ''} inputs=${[broker]} onDone=${onDone} onClose=${onClose}
+  return html`<${PlanDialog} title="Recreate ${id(partition)}" action="Recreate and accept data loss" confirm=${id(partition)} ready=${broker !== ''} inputs=${[broker]} onDone=${onDone} onClose=${onClose}
     worth=${changed}
     run=${async (dryRun) => {
       const moved = await post('/admin/reassignments', { partitions: [{ ...named(partition), replicas: [Number(broker)] }] }, { dry_run: dryRun });
       return dryRun ? moved : carriedOut(moved) && carriedOut(await post('/admin/elections', { kind: 'unclean', partitions: [named(partition)] }));
     }}
-    done="${id(partition)} can be written and read again. It begins with what comes now."
+    done="${id(partition)} was recreated and is online again."
     plan=${(plan) => html`<p><strong>${partition.remote?.segments
-      ? `The records of ${id(partition)} from offset ${partition.remote.end_offset} on would be lost for good; older ones stay in the object store.`
-      : `All records of ${id(partition)} would be lost for good.`}</strong> They are on broker ${from} alone. When that can be started again, start it, and nothing is lost.</p>
+      ? `The records of ${id(partition)} from offset ${partition.remote.end_offset} onward will be permanently lost. Older records remain in remote storage.`
+      : `All records of ${id(partition)} will be permanently lost.`}</strong> The only replicas are on ${brokersOf(partition.replicas)}. If you can restart a broker that has the records, do that instead to avoid data loss.</p>
       ${plan.partitions.filter(({ message }) => message).map(({ message }) => html`<p key=${message}>${message}</p>`)}`}>
-    <${Field} label="Where to put it" kind="select" name="broker" options=${ready.map((each) => [String(each), `Broker ${each}`])} value=${broker} onInput=${setBroker} />
+    <${Field} label="Target broker" kind="select" name="broker" options=${ready.map((each) => [String(each), `Broker ${each}`])} value=${broker} onInput=${setBroker} />
   <//>`;
 }
 
 export function CancelMoveDialog({ partition, onDone, onClose }) {
-  return html`<${PlanDialog} title="Take back the move of ${id(partition)}" action="Take it back" worth=${changed} onDone=${onDone} onClose=${onClose}
+  return html`<${PlanDialog} title="Cancel the reassignment of ${id(partition)}" action="Cancel reassignment" worth=${changed} onDone=${onDone} onClose=${onClose}
     run=${async (dryRun) => {
       const result = await post('/admin/reassignments', { partitions: [named(partition)] }, { dry_run: dryRun });
-      return dryRun ? result : carriedOut(result, `The move had ended before, so there was nothing to take back. ${id(partition)} is where it was to go.`);
+      return dryRun ? result : carriedOut(result, `The reassignment had already completed, so there was nothing to cancel. ${id(partition)} is on its target replicas.`);
     }}
-    done=${({ partitions: [now] }) => `The move is taken back: the copies of ${id(partition)} are on ${brokersOf(now.replicas)}, as before.`}
-    plan=${(plan) => html`<${Plan} partitions=${plan.partitions} before=${[partition]}>The replicas that are being added would be dropped; those from before stay.<//>`} />`;
+    done=${({ partitions: [now] }) => `Canceled the reassignment. The replicas of ${id(partition)} remain on ${brokersOf(now.replicas)}.`}
+    plan=${(plan) => html`<${Plan} partitions=${plan.partitions} before=${[partition]}>The replicas that are being added will be removed. The original replicas will be kept.<//>`} />`;
 }

@@ -9,11 +9,11 @@ import { Table } from '../components/Table.js';
 import { Badge, ChangeButton, Choice, Figure, Meter, Nodes, PageHead, Panel } from '../components/parts.js';
 import { Empty, Failed, Loaded, Loading, Problem } from '../components/states.js';
 import { brokerLink, messagesButton, messagesHref, partitionHref, topicLink } from './links.js';
-import { BeginAnewDialog, CancelMoveDialog, ElectDialog, UncleanElectDialog } from './partition-changes.js';
+import { CancelMoveDialog, ElectDialog, RecreateDialog, UncleanElectDialog } from './partition-changes.js';
 import { ReassignDialog } from './reassign.js';
 import { PartitionState } from './topic-partitions.js';
 
-/** One partition: its replicas, its segments on disk, and the keys that fill it. */
+/** One partition: its replicas, its segments on disk, and its hot keys. */
 export default function PartitionPage({ params: { topic, partition } }) {
   const [dialog, setDialog] = useState('');
   const load = useLoad(
@@ -31,26 +31,26 @@ export default function PartitionPage({ params: { topic, partition } }) {
     return html`<${Page}><${PageHead} title=${title} />${load.error
       ? html`<${Failed} error=${load.error} retry=${load.reload} about=${{ list: 'topics', name: topic, href: (name) => partitionHref({ topic: name, partition }) }} />`
       : load.value
-        ? html`<${Empty} title="There is no partition “${partition}” of ${topic}">${partitions === 1 ? 'Its only partition is 0' : `Its partitions are 0 to ${partitions - 1}`}: see ${topicLink(topic)}.<//>`
+        ? html`<${Empty} title="Partition “${partition}” of ${topic} not found">${partitions === 1 ? 'The topic has only partition 0' : `The topic has partitions 0 to ${partitions - 1}`}. See ${topicLink(topic)}.<//>`
         : html`<${Loading} />`}<//>`;
   }
   const { registered, replicas } = load.value;
   const leader = replicas.find(({ broker }) => broker === registered.leader);
-  const led = registered.leader === registered.replicas[0] ? 'It is led by its preferred leader.' : registered.leader < 0 ? 'No replica that may lead is there.' : '';
+  const led = registered.leader === registered.replicas[0] ? 'The preferred replica is already the leader.' : registered.leader < 0 ? 'No eligible replica is available.' : '';
   return html`<${Page}>
     <${PageHead} title=${title} about=${html`<span class="bar"><${PartitionState} partition=${registered} /><${Nodes} partition=${registered} />
-        <span>of topic ${topicLink(topic)}</span></span>`}>
+        <span>Topic: ${topicLink(topic)}</span></span>`}>
       ${messagesButton(topic, { partitions: partition })}
       <${ChangeButton} needs=${{ cluster: 'ALTER' }} reason=${led} onClick=${() => setDialog('elect')}>Elect preferred leader<//>
-      ${moving(registered) && html`<${ChangeButton} needs=${{ cluster: 'ALTER' }} onClick=${() => setDialog('cancel')}>Take back the move<//>`}
+      ${moving(registered) && html`<${ChangeButton} needs=${{ cluster: 'ALTER' }} onClick=${() => setDialog('cancel')}>Cancel reassignment<//>`}
       <${ChangeButton} needs=${{ cluster: 'ALTER' }} onClick=${() => setDialog('reassign')}>Reassign<//>
     <//>
     <${Problem} error=${load.error} />
-    ${registered.leader < 0 && html`<${Offline} partition=${registered} onAnew=${() => setDialog('anew')} onUnclean=${() => setDialog('unclean')} />`}
+    ${registered.leader < 0 && html`<${Offline} partition=${registered} onRecreate=${() => setDialog('recreate')} onUnclean=${() => setDialog('unclean')} />`}
     <dl class="figures">
       <${Figure} name="Leader" note="epoch ${registered.leader_epoch}">${registered.leader < 0 ? 'none' : registered.leader}<//>
-      <${Figure} name="First offset" note="still readable">${count(leader?.log_start_offset)}<//>
-      <${Figure} name="High watermark" note="consumers read up to here">${count(leader?.high_watermark)}<//>
+      <${Figure} name="Log start offset" note="earliest available">${count(leader?.log_start_offset)}<//>
+      <${Figure} name="High watermark" note="limit for consumers">${count(leader?.high_watermark)}<//>
       <${Figure} name="Last stable offset" 
         note=${leader && leader.last_stable_offset < leader.high_watermark ? 'a transaction is open' : 'no open transaction'}>${count(leader?.last_stable_offset)}<//>
       <${Figure} name="Size" note="on the leader">${bytes(leader?.size_bytes)}<//>
@@ -62,49 +62,49 @@ export default function PartitionPage({ params: { topic, partition } }) {
     </div>`}
     ${dialog === 'elect' && html`<${ElectDialog} partitions=${[registered]} onClose=${() => setDialog('')} onDone=${load.reload} />`}
     ${dialog === 'unclean' && html`<${UncleanElectDialog} partition=${registered} onClose=${() => setDialog('')} onDone=${load.reload} />`}
-    ${dialog === 'anew' && html`<${BeginAnewDialog} partition=${registered} onClose=${() => setDialog('')} onDone=${load.reload} />`}
+    ${dialog === 'recreate' && html`<${RecreateDialog} partition=${registered} onClose=${() => setDialog('')} onDone=${load.reload} />`}
     ${dialog === 'cancel' && html`<${CancelMoveDialog} partition=${registered} onClose=${() => setDialog('')} onDone=${load.reload} />`}
     ${dialog === 'reassign' && html`<${ReassignDialog} partitions=${[registered]} onClose=${() => setDialog('')} onDone=${load.reload} />`}
   <//>`;
 }
 
-/** What keeps a partition offline, and the ways out: to wait for its records, or to do without them. */
-function Offline({ partition: { isr, offline_replicas: away, replicas }, onAnew, onUnclean }) {
+/** Why a partition is offline, and the options: wait for its replicas, or accept data loss. */
+function Offline({ partition: { isr, offline_replicas: away, replicas }, onRecreate, onUnclean }) {
   const gone = isr.filter((node) => away.includes(node));
   const last = gone.length ? gone : isr;
   const others = replicas.filter((node) => !away.includes(node));
   const lossy = { needs: { cluster: 'ALTER' }, class: 'danger' };
-  return html`<${Panel} title="Offline: nobody can write or read it"><div class="inside trouble"><section>
-      <p>What was acknowledged last is on ${last.map((node, index) => html`${index > 0 && ', '}${brokerLink(node)}`)}, which ${gone.length ? (last.length === 1 ? 'is away' : 'are away') : 'cannot lead now'}.
-        The partition is back by itself as soon as ${last.length === 1 ? 'it is' : 'one of them is'} started again, and nothing is lost.</p></section>
-    <section><p>If that is impossible:</p><div class="bar">${others.length
-      ? html`<${ChangeButton} ...${lossy} onClick=${onUnclean}>Elect broker ${others[0]}, and lose records<//>`
-      : html`<${ChangeButton} ...${lossy} onClick=${onAnew}>Begin anew without its records<//>`}</div></section></div><//>`;
+  return html`<${Panel} title="Partition offline: clients cannot produce or consume"><div class="inside trouble"><section>
+      <p>The latest acknowledged records are on ${last.map((node, index) => html`${index > 0 && ', '}${brokerLink(node)}`)}, which ${gone.length ? (last.length === 1 ? 'is down' : 'are down') : 'cannot currently become the leader'}.
+        The partition recovers automatically, without data loss, when ${last.length === 1 ? 'that broker' : 'one of these brokers'} is restarted.</p></section>
+    <section><p>If a restart is not possible:</p><div class="bar">${others.length
+      ? html`<${ChangeButton} ...${lossy} onClick=${onUnclean}>Elect broker ${others[0]} (unclean election)<//>`
+      : html`<${ChangeButton} ...${lossy} onClick=${onRecreate}>Recreate without its records<//>`}</div></section></div><//>`;
 }
 
 const moving = ({ adding, removing }) => adding.length + removing.length > 0;
 
 function Replicas({ registered, replicas }) {
-  // A broker that is away says nothing about its replica.
+  // A broker that is down does not report its replica.
   const rows = registered.replicas.map((broker) => replicas.find((each) => each.broker === broker) ?? { broker, away: true });
   const columns = [
     { key: 'broker', title: 'Broker', width: '80px', cell: ({ broker }) => html`<strong>${broker}</strong>` },
     { key: 'role', title: 'Role', width: '180px', cell: ({ broker, away }) => html`<span class="bar">
-        ${broker === registered.leader ? html`<${Badge} tone="accent">leader<//>` : away ? html`<${Badge} tone="bad">away<//>` : html`<span>follower</span>`}
-        ${!registered.isr.includes(broker) && html`<${Badge} tone="warn">not in sync<//>`}</span>` },
-    { key: 'lag', title: 'Lag', number: true, width: '110px', about: 'Records it lacks', cell: ({ lag }) => count(lag) },
-    { key: 'end', title: 'Log end', number: true, width: '140px', cell: ({ log_end_offset: end }) => count(end) },
+        ${broker === registered.leader ? html`<${Badge} tone="accent">leader<//>` : away ? html`<${Badge} tone="bad">offline<//>` : html`<span>follower</span>`}
+        ${!registered.isr.includes(broker) && html`<${Badge} tone="warn">out of sync<//>`}</span>` },
+    { key: 'lag', title: 'Lag', number: true, width: '110px', about: 'Records behind the leader', cell: ({ lag }) => count(lag) },
+    { key: 'end', title: 'Log end offset', number: true, width: '140px', cell: ({ log_end_offset: end }) => count(end) },
     { key: 'size', title: 'Size', number: true, width: '110px', cell: ({ size_bytes: size }) => bytes(size) },
-    { key: 'directory', title: 'Directory', cell: ({ directory }) => html`<code>${directory}</code>` },
+    { key: 'directory', title: 'Log directory', cell: ({ directory }) => html`<code>${directory}</code>` },
   ];
   return html`<${Panel} title="Replicas"><${Table} bare label="Replicas" columns=${columns} rows=${rows} rowKey=${({ broker }) => broker} /><//>`;
 }
 
 const SEGMENT_COLUMNS = [
-  { key: 'base', title: 'From offset', number: true, cell: ({ base_offset: base }) => count(base) },
-  { key: 'end', title: 'Up to', number: true, cell: ({ end_offset: end }) => count(end) },
+  { key: 'base', title: 'Base offset', number: true, cell: ({ base_offset: base }) => count(base) },
+  { key: 'end', title: 'End offset', number: true, cell: ({ end_offset: end }) => count(end) },
   { key: 'size', title: 'Size', number: true, width: '90px', cell: ({ size_bytes: size }) => bytes(size) },
-  { key: 'newest', title: 'Newest record', width: '190px', cell: ({ largest_timestamp_ms: ms, active }) =>
+  { key: 'newest', title: 'Largest timestamp', width: '190px', cell: ({ largest_timestamp_ms: ms, active }) =>
     (active ? html`<${Badge} tone="accent">active<//>` : html`<span class="nowrap">${exactTime(ms)}</span>`) },
 ];
 
@@ -113,39 +113,39 @@ function Segments({ topic, partition, registered }) {
   const load = useLoad((signal) => get(path`/admin/topics/${topic}/partitions/${partition}/segments`, { broker }, signal), [topic, partition, broker], { everyMs: 10_000 });
   const choice = registered.replicas.length > 1 && html`<${Choice} label="Broker" value=${broker}
     options=${registered.replicas.map((node) => [node, `Broker ${node}`])} onChange=${setBroker} />`;
-  return html`<${Panel} title="Segments on disk" actions=${choice}><${Loaded} from=${load} what="Reading the directory">${({ segments }) =>
+  return html`<${Panel} title="Segments on disk" actions=${choice}><${Loaded} from=${load} what="Loading segments">${({ segments }) =>
     html`<${Table} bare label="Segments" columns=${SEGMENT_COLUMNS} rows=${[...segments].reverse()} rowKey=${({ base_offset: base }) => base} />`}<//><//>`;
 }
 
-/** Which keys have most of the latest records; asked for by a button, because the node reads the end of the log for it. */
+/** The most frequent keys in the latest records. Loaded on demand, because the broker has to read the end of the log. */
 function HottestKeys({ topic, partition }) {
   const [asked, setAsked] = useState(0);
   const keys = path`/admin/topics/${topic}/partitions/${partition}/keys`;
   const load = useLoad((signal) => (asked ? get(keys, {}, signal) : Promise.resolve(null)), [keys, asked]);
-  const look = html`<button type="button" disabled=${asked > 0 && load.loading} onClick=${() => setAsked(asked + 1)}>${asked ? 'Look again' : 'Look'}</button>`;
-  return html`<${Panel} title="Hottest keys" actions=${look}>
-    ${!asked ? html`<div class="inside quiet">The node reads the last 8 MB of the partition and counts the keys in them.</div>`
-      : html`<${Loaded} from=${load.value === null ? { ...load, value: undefined } : load} what="Reading the end of the log">${(found) =>
+  const look = html`<button type="button" disabled=${asked > 0 && load.loading} onClick=${() => setAsked(asked + 1)}>${asked ? 'Scan again' : 'Scan'}</button>`;
+  return html`<${Panel} title="Hot keys" actions=${look}>
+    ${!asked ? html`<div class="inside quiet">The broker scans the last 8 MB of the partition and counts the records for each key.</div>`
+      : html`<${Loaded} from=${load.value === null ? { ...load, value: undefined } : load} what="Scanning the end of the log">${(found) =>
         html`<${Keys} topic=${topic} partition=${partition} found=${found} />`}<//>`}
   <//>`;
 }
 
 function Keys({ topic, partition, found }) {
-  if (!found.keys.length) return html`<${Empty} title="No record has a key">${plural(found.records, 'record')} looked at.<//>`;
+  if (!found.keys.length) return html`<${Empty} title="No records with a key">Scanned ${plural(found.records, 'record')}.<//>`;
   const columns = [
     { key: 'key', title: 'Key', cell: (each) => html`<${Key} of=${each} messages=${(search) => messagesHref(topic, { partitions: partition, ...search })} />` },
     { key: 'records', title: 'Records', number: true, width: '96px', cell: ({ records }) => count(records) },
     { key: 'share', title: 'Share', width: '120px', cell: ({ records, key_base64: raw }) => html`<${Meter} share=${records / found.records} label="Share of ${raw}" />` },
   ];
-  return html`<${Table} bare label="Hottest keys" columns=${columns} rows=${found.keys} rowKey=${({ key_base64: raw }) => raw} />
-    <div class="inside quiet">Of ${plural(found.records, 'record')} from offset ${count(found.from_offset)} on${
+  return html`<${Table} bare label="Hot keys" columns=${columns} rows=${found.keys} rowKey=${({ key_base64: raw }) => raw} />
+    <div class="inside quiet">Scanned ${plural(found.records, 'record')} from offset ${count(found.from_offset)}${
       found.records_without_key > 0 && `, ${count(found.records_without_key)} without a key`}.
-      Counts may be a little high: the sketch is bounded.</div>`;
+      Counts are estimates and may be slightly too high.</div>`;
 }
 
-/** A key; one that is text leads to the messages that have it, or that begin so where the node tells only its beginning. */
+/** A key. A text key links to a search for it, or for its prefix if the broker truncated it. */
 function Key({ of: { key, key_base64: raw, key_cut: cut }, messages }) {
   if (key === null) return html`<code>base64 ${raw}${cut && '…'}</code>`;
   const search = cut ? { key } : { filter: `key_text == ${JSON.stringify(key)}` };
-  return html`<${Link} href=${messages(search)} title="Messages with this key"><code>${key}${cut && '…'}</code><//>`;
+  return html`<${Link} href=${messages(search)} title="View messages with this key"><code>${key}${cut && '…'}</code><//>`;
 }

@@ -22,22 +22,22 @@ const STATES = [
   ['all', 'All'],
   ['under_replicated', 'Under-replicated'],
   ['leaderless', 'Offline'],
-  ['reassigning', 'Moving'],
-  ['not_preferred', 'Not at their preferred leader'],
-  ['hot', 'Hottest'],
+  ['reassigning', 'Reassigning'],
+  ['not_preferred', 'Non-preferred leader'],
+  ['hot', 'Busiest'],
 ];
 
 const id = ({ topic, partition }) => `${topic}-${partition}`;
 
 const NOTHING = {
-  all: ['There are no partitions yet', 'They come with topics.'],
-  under_replicated: ['All replicas are in sync', 'Every partition has as many copies as it should have.'],
-  leaderless: ['Every partition has a leader', 'All of them can be written to and read.'],
-  reassigning: ['Nothing is on the move', 'A reassignment that is under way is shown here.'],
-  not_preferred: ['Every partition is led by its first replica', 'There is nothing to elect.'],
+  all: ['No partitions', 'Create a topic to add partitions.'],
+  under_replicated: ['All replicas are in sync', 'No partitions are under-replicated.'],
+  leaderless: ['Every partition has a leader', 'No partitions are offline.'],
+  reassigning: ['No reassignments in progress', 'Partitions appear here while they are being reassigned.'],
+  not_preferred: ['Every partition has its preferred leader', 'No leader election is needed.'],
 };
 
-/** All partitions of the cluster; the node filters, searches and cuts the list. */
+/** All partitions of the cluster. The broker filters, searches and pages the list. */
 export default function PartitionsPage() {
   const [query, setQuery] = useQuery();
   const state = STATES.some(([name]) => name === query.state) ? query.state : 'all';
@@ -46,7 +46,7 @@ export default function PartitionsPage() {
     <${PageHead} title="Partitions" about=${total === undefined ? ' ' : plural(total, 'partition')} />
     <div class="bar">
       ${state !== 'hot' && html`<${SearchBox} label="Search by topic" value=${query.search} onSearch=${(search) => setQuery({ search })} />`}
-      <${Choice} label="Which partitions" options=${STATES} value=${state} onChange=${(next) => setQuery({ state: next === 'all' ? '' : next })} />
+      <${Choice} label="Partition filter" options=${STATES} value=${state} onChange=${(next) => setQuery({ state: next === 'all' ? '' : next })} />
     </div>
     ${state === 'hot' ? html`<${Hottest} />` : html`<${PartitionList} key=${state} state=${state} search=${query.search ?? ''} />`}
   <//>`;
@@ -70,10 +70,10 @@ function PartitionList({ state, search }) {
     return next;
   });
   const columns = [
-    { key: 'choose', title: 'Choose', hidden: true, width: '40px', cell: (row) => html`<input type="checkbox" aria-label="Choose ${id(row)}" checked=${chosen.has(id(row))}
+    { key: 'choose', title: 'Select', hidden: true, width: '40px', cell: (row) => html`<input type="checkbox" aria-label="Select ${id(row)}" checked=${chosen.has(id(row))}
       onChange=${(event) => choose(row, event.currentTarget.checked)} />` },
     { key: 'topic', title: 'Partition', cell: (row) => partitionLink(row) },
-    { key: 'replicas', title: 'Replicas', width: '190px', about: 'The leader is filled; dashed means not in sync', cell: (row) => html`<${Nodes} partition=${row} />` },
+    { key: 'replicas', title: 'Replicas', width: '190px', about: 'Filled: leader. Dashed: not in the ISR.', cell: (row) => html`<${Nodes} partition=${row} />` },
     { key: 'state', title: 'State', width: '150px', cell: (row) => html`<${PartitionState} partition=${row} />` },
     { key: 'leader', title: 'Leader', number: true, width: '90px', cell: ({ leader }) => (leader < 0 ? 'none' : leader) },
     { key: 'epoch', title: 'Leader epoch', number: true, width: '120px', cell: ({ leader_epoch: epoch }) => count(epoch) },
@@ -84,19 +84,19 @@ function PartitionList({ state, search }) {
     setChosen(new Map());
     pages.reload();
   };
-  const none = chosen.size ? '' : 'Choose partitions first.';
+  const none = chosen.size ? '' : 'Select at least one partition.';
   return html`
     ${pages.error && html`<${Problem} error=${pages.error} />`}
     <div class="bar">
-      <span class="quiet">${plural(pages.total, 'partition')} listed${chosen.size > 0 && `, ${count(chosen.size)} chosen`}</span>
-      ${chosen.size > 0 && html`<button type="button" class="link" onClick=${() => setChosen(new Map())}>Choose none</button>`}
+      <span class="quiet">${plural(pages.total, 'partition')} listed${chosen.size > 0 && `, ${count(chosen.size)} selected`}</span>
+      ${chosen.size > 0 && html`<button type="button" class="link" onClick=${() => setChosen(new Map())}>Clear selection</button>`}
       <span class="push bar">
         <${ChangeButton} needs=${{ cluster: 'ALTER' }} reason=${none} onClick=${() => setDialog('elect')}>Elect preferred leaders<//>
         <${ChangeButton} needs=${{ cluster: 'ALTER' }} reason=${none} onClick=${() => setDialog('reassign')}>Reassign<//>
       </span>
     </div>
     ${pages.total === 0
-      ? !pages.error && html`<${Empty} icon="check" title=${search ? `No such partition with “${search}” in its topic` : NOTHING[state][0]}>${search ? '' : NOTHING[state][1]}<//>`
+      ? !pages.error && html`<${Empty} icon="check" title=${search ? `No partitions match “${search}”` : NOTHING[state][0]}>${search ? '' : NOTHING[state][1]}<//>`
       : html`<${VirtualTable} label="Partitions" columns=${columns} pages=${pages} rowKey=${id} />`}
     ${dialog === 'elect' && html`<${ElectDialog} partitions=${partitions} onClose=${() => setDialog('')} onDone=${done} />`}
     ${dialog === 'reassign' && html`<${ReassignDialog} partitions=${partitions} onClose=${() => setDialog('')} onDone=${done} />`}`;
@@ -106,14 +106,14 @@ const HOT_COLUMNS = [
   { key: 'partition', title: 'Partition', cell: (row) => partitionLink(row) },
   { key: 'broker', title: 'Broker', number: true, width: '90px', cell: ({ broker }) => broker },
   { key: 'records', title: 'Records in', number: true, width: '130px', cell: (row) => perSecond(row.records_in_per_s) },
-  { key: 'in', title: 'In', number: true, width: '130px', cell: (row) => bytesPerSecond(row.bytes_in_per_s) },
-  { key: 'out', title: 'Out', number: true, width: '130px', cell: (row) => bytesPerSecond(row.bytes_out_per_s) },
+  { key: 'in', title: 'Bytes in', number: true, width: '130px', cell: (row) => bytesPerSecond(row.bytes_in_per_s) },
+  { key: 'out', title: 'Bytes out', number: true, width: '130px', cell: (row) => bytesPerSecond(row.bytes_out_per_s) },
 ];
 
 function Hottest() {
   const load = useLoad((signal) => get('/admin/hot-partitions', { limit: HOTTEST }, signal), [], { everyMs: 5_000 });
-  return html`<${Loaded} from=${load} what="Asking the brokers what is hot">${({ partitions, unanswered }) => html`<${Incomplete} unanswered=${unanswered} what="Partitions" />${
+  return html`<${Loaded} from=${load} what="Loading partition traffic">${({ partitions, unanswered }) => html`<${Incomplete} unanswered=${unanswered} what="Partitions" />${
     partitions.length === 0
-      ? !unanswered.length && html`<${Empty} icon="check" title="Nothing moves">No partition was written to or read in the last seconds.<//>`
-      : html`<${Table} low=${false} label="Hottest partitions" columns=${HOT_COLUMNS} rows=${partitions} rowKey=${id} />`}`}<//>`;
+      ? !unanswered.length && html`<${Empty} icon="check" title="No traffic">No records were produced or consumed in the last few seconds.<//>`
+      : html`<${Table} low=${false} label="Busiest partitions" columns=${HOT_COLUMNS} rows=${partitions} rowKey=${id} />`}`}<//>`;
 }

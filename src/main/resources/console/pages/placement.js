@@ -1,5 +1,5 @@
 import { html } from '../lib/html.js';
-import { count, plural } from '../lib/format.js';
+import { plural } from '../lib/format.js';
 import { Table } from '../components/Table.js';
 import { Nodes } from '../components/parts.js';
 
@@ -7,12 +7,10 @@ const SHOWN = 200;
 
 const COLUMNS = [
   { key: 'partition', title: 'Partition', width: '96px', number: true, cell: ({ partition }) => partition },
-  { key: 'replicas', title: 'Replicas, the leader filled', cell: (partition) => html`<${Nodes} partition=${partition} />` },
+  { key: 'replicas', title: 'Replicas (leader highlighted)', cell: (partition) => html`<${Nodes} partition=${partition} />` },
 ];
 
-/**
- * Where partitions are or would be: by broker, then each. Replicas are node ids or, as the plan of a creation has them, objects.
- */
+/** Replica placement, by broker and by partition. Replicas are broker IDs, or objects in the plan for a new topic. */
 export function Placement({ partitions }) {
   const rows = partitions.map(normal);
   const brokers = new Map();
@@ -25,7 +23,7 @@ export function Placement({ partitions }) {
   const ids = [...brokers.keys()].sort((one, other) => one - other);
   return html`
     <p class="note spread">${ids.map((id) => html`<span class="nowrap" key=${id}>
-      Broker ${id}: ${plural(brokers.get(id).replicas, 'replica')}, leads ${count(brokers.get(id).leads)}</span>`)}</p>
+      Broker ${id}: ${plural(brokers.get(id).replicas, 'replica')}, ${plural(brokers.get(id).leads, 'leader')}</span>`)}</p>
     <${Table} label="Placement" columns=${COLUMNS} rows=${rows.slice(0, SHOWN)} rowKey=${({ topic, partition }) => `${topic}-${partition}`} />
     ${rows.length > SHOWN && html`<small>and ${plural(rows.length - SHOWN, 'more partition')}</small>`}`;
 }

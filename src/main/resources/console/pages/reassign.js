@@ -2,7 +2,7 @@ import { useRef, useState } from '../vendor/preact-hooks.js';
 import { html } from '../lib/html.js';
 import { get, post } from '../lib/api.js';
 import { useCluster } from '../lib/live.js';
-import { bytes, count, orUnknown, plural } from '../lib/format.js';
+import { brokerNames, bytes, count, orUnknown, plural } from '../lib/format.js';
 import { Field } from '../components/Field.js';
 import { PlanDialog } from '../components/PlanDialog.js';
 import { Table } from '../components/Table.js';
@@ -17,7 +17,7 @@ const same = (one, other) => one.length === other.length && one.every((node, ind
 const moving = ({ partitions }) => partitions.filter(({ from, to }) => !same(from, to));
 const ordered = (text) => text.split(/[\s,]+/).filter(Boolean).map(Number);
 
-/** Brokers whose largest disk has less room than what would be copied there. */
+/** Brokers that would receive more data than any of their disks has free. */
 function tight(moves, disks) {
   const coming = new Map();
   for (const { from, to, size_bytes: size } of moves) {
@@ -27,36 +27,36 @@ function tight(moves, disks) {
   return [...coming].filter(([broker, size]) => size > free(broker) && free(broker) >= 0).map(([broker, size]) => ({ broker, size, free: free(broker) }));
 }
 
-/** A number that changes: the new one stands out. */
+/** A number before and after the change, with the new value highlighted. */
 const NowThen = ({ now, then }) => (now === then ? count(now) : html`<span class="quiet">${count(now)} →</span> <strong>${count(then)}</strong>`);
 
 const BROKER_COLUMNS = [
   { key: 'id', title: 'Broker', cell: ({ id: broker }) => broker },
-  { key: 'leads', title: 'Leads', number: true, cell: (of) => html`<${NowThen} now=${of.leads_before} then=${of.leads_after} />` },
+  { key: 'leads', title: 'Leaders', number: true, cell: (of) => html`<${NowThen} now=${of.leads_before} then=${of.leads_after} />` },
   { key: 'replicas', title: 'Replicas', number: true, cell: (of) => html`<${NowThen} now=${of.replicas_before} then=${of.replicas_after} />` },
 ];
 
 const place = (replicas, leader) => ({ replicas, isr: replicas, leader });
 
-/** Fewer copies are what nobody may overlook. */
-const Copies = ({ from, to }) => to.length < from.length && html` <${Badge} tone="bad">${plural(to.length, 'copy', 'copies')} instead of ${from.length}<//>`;
+/** Highlights a reduced replication factor. */
+const Copies = ({ from, to }) => to.length < from.length && html` <${Badge} tone="bad">${plural(to.length, 'replica')} instead of ${from.length}<//>`;
 
 const MOVE_COLUMNS = [
   { key: 'partition', title: 'Partition', cell: id },
-  { key: 'now', title: 'Now', width: '150px', cell: ({ from, leader }) => html`<${Nodes} partition=${place(from, leader)} />` },
-  { key: 'then', title: 'Then', width: '260px', cell: ({ from, to, message }) => (message ? html`<span class="quiet">${message}</span>` : html`<${Nodes} partition=${place(to, to[0])} /><${Copies} from=${from} to=${to} />`) },
+  { key: 'now', title: 'Current', width: '150px', cell: ({ from, leader }) => html`<${Nodes} partition=${place(from, leader)} />` },
+  { key: 'then', title: 'Planned', width: '260px', cell: ({ from, to, message }) => (message ? html`<span class="quiet">${message}</span>` : html`<${Nodes} partition=${place(to, to[0])} /><${Copies} from=${from} to=${to} />`) },
   { key: 'size', title: 'Size', number: true, width: '90px', cell: ({ size_bytes: size }) => orUnknown(bytes, size) },
 ];
 
 const NEARLY_FULL = 0.05;
 
-/** Brokers none of whose disks has room worth a copy. */
+/** Brokers whose disks are all full or nearly full. */
 const full = (disks) => [...new Set(disks.map(({ broker }) => broker))].filter((broker) =>
   disks.every((disk) => disk.broker !== broker || disk.producers === 'refused' || disk.usable_bytes < disk.total_bytes * NEARLY_FULL));
 
 /**
- * Where copies may go when nobody chose: brokers that are ready and have room, without the one that is to be relieved. Where those are
- * too few for all copies, a full one counts too, unless it is that one.
+ * The default target brokers: active ones with free disk space, except `off`. If they are too few for the replication factor and no
+ * broker is to be vacated, full brokers are included.
  */
 function targets(brokers, disks, off, copies) {
   const ready = brokers.filter(({ id: broker, state, draining }) => state === 'ACTIVE' && !draining && String(broker) !== String(off)).map(({ id: broker }) => broker);
@@ -66,18 +66,18 @@ function targets(brokers, disks, off, copies) {
 }
 
 /**
- * Moves partitions so that brokers share them evenly: the node proposes where to, and one may choose the brokers.
+ * Reassigns partitions evenly. The broker proposes the assignment, and the user can select the target brokers.
  *
- * @param off a broker that they are to leave
+ * @param off a broker to move the partitions away from
  */
 export function ReassignDialog({ partitions, off, onDone, onClose }) {
   const brokers = useCluster((cluster) => cluster.brokers) ?? [];
   const [chosen, setChosen] = useState([]);
   const [replicas, setReplicas] = useState('');
   const [own, setOwn] = useState('');
-  const proposed = useRef(null); // What was shown is what is done.
+  const proposed = useRef(null); // Apply exactly the plan that was shown.
   const title = `Reassign ${partitions.length === 1 ? id(partitions[0]) : plural(partitions.length, 'partition')}`;
-  const wrong = ordered(own).some((node) => !Number.isInteger(node)) ? 'Numbers of brokers, separated by commas.' : '';
+  const wrong = ordered(own).some((node) => !Number.isInteger(node)) ? 'Enter broker IDs separated by commas.' : '';
 
   const ask = (moves, dryRun) => post('/admin/reassignments', { partitions: moves.map(({ topic, partition, to }) => ({ topic, partition, replicas: to })) }, { dry_run: dryRun });
   async function run(dryRun) {
@@ -85,7 +85,7 @@ export function ReassignDialog({ partitions, off, onDone, onClose }) {
     const named = partitions.map(({ topic, partition }) => ({ topic, partition }));
     const { disks } = await get('/admin/disks', {});
     const chosenFor = targets(brokers, disks, off, Number(replicas) || Math.max(...partitions.map((each) => each.replicas.length)));
-    if (!own && !chosen.length && !chosenFor.brokers.length) throw new Error(`No other broker ${chosenFor.left.length ? 'has room' : 'is ready'}. Add one, or make room another way.`);
+    if (!own && !chosen.length && !chosenFor.brokers.length) throw new Error(`No other broker ${chosenFor.left.length ? 'has enough disk space' : 'is available'}. Add a broker, or free up space another way.`);
     const proposal = await post('/admin/reassignments/proposal', { partitions: named, brokers: own ? [] : chosen.length ? chosen : chosenFor.brokers, ...(replicas && !own && { replicas: Number(replicas) }) });
     if (own) proposal.partitions = proposal.partitions.map((each) => ({ ...each, to: ordered(own) }));
     const moves = moving(proposal);
@@ -101,52 +101,52 @@ export function ReassignDialog({ partitions, off, onDone, onClose }) {
   const toggle = (broker, yes) => setChosen(yes ? [...chosen, broker] : chosen.filter((each) => each !== broker));
   return html`<${PlanDialog} wide title=${title} action="Reassign" inputs=${[chosen, replicas, own]} ready=${!wrong} run=${run}
       worth=${(plan) => moving(plan).some(({ message }) => !message)} onDone=${onDone} onClose=${onClose}
-      done=${(result) => `${plural(result.partitions.filter(({ message }) => !message).length, 'partition')} on the way. The list of those that move shows how far they are.`}
+      done=${(result) => `Started reassigning ${plural(result.partitions.filter(({ message }) => !message).length, 'partition')}. Track the progress under Partitions, Reassigning.`}
       plan=${(plan) => html`<${Spread} plan=${plan} own=${Boolean(own)} brokers=${brokers.length} />`}>
     ${!own && brokers.length > 1 && html`<div class="fields">
       <fieldset class="wide"><legend>Brokers</legend><div class="bar">${brokers.map(({ id: broker }) => html`<label class="check" key=${broker}><input type="checkbox"
         checked=${chosen.includes(broker)} onChange=${(event) => toggle(broker, event.currentTarget.checked)} />${broker}</label>`)}
-        <span class="quiet">${chosen.length ? '' : off === undefined ? 'None chosen: all that are ready and have room.' : `None chosen: all but broker ${off} that are ready and have room.`}</span></div></fieldset>
-      <${Field} label="Replicas of each" kind="number" min="1" max=${brokers.length} placeholder="as many as now" value=${replicas} onInput=${setReplicas} name="replicas" /></div>`}
-    <${Field} label=${brokers.length > 1 ? 'Or a list of your own, the preferred leader first' : 'Brokers, the preferred leader first'} value=${own} onInput=${setOwn} wrong=${wrong} name="own" placeholder=${partitions[0].replicas.join(', ')}
-      hint=${partitions.length > 1 ? 'All of the partitions would be led by the first of them.' : `Brokers of the cluster: ${brokers.map((broker) => broker.id).join(', ')}`} />
+        <span class="quiet">${chosen.length ? '' : off === undefined ? 'Default: all active brokers with free disk space.' : `Default: all active brokers with free disk space, except broker ${off}.`}</span></div></fieldset>
+      <${Field} label="Replication factor" kind="number" min="1" max=${brokers.length} placeholder="unchanged" value=${replicas} onInput=${setReplicas} name="replicas" /></div>`}
+    <${Field} label=${brokers.length > 1 ? 'Or a custom replica list (preferred leader first)' : 'Replica list (preferred leader first)'} value=${own} onInput=${setOwn} wrong=${wrong} name="own" placeholder=${partitions[0].replicas.join(', ')}
+      hint=${partitions.length > 1 ? 'The first broker will lead all selected partitions.' : `Brokers in the cluster: ${brokers.map((broker) => broker.id).join(', ')}`} />
   <//>`;
 }
 
-/** Partitions that stay where they are, by the reason that the node gives. */
+/** Partitions that are not moved, grouped by the broker's reason. */
 function Staying({ partitions }) {
   const reasons = new Map();
   for (const each of partitions) {
     if (each.stays_because) reasons.set(each.stays_because, [...(reasons.get(each.stays_because) ?? []), id(each)]);
   }
-  return [...reasons].map(([reason, names]) => html`<p class="loss" key=${reason}><${Icon} name="warning" /><span><strong>${names.length > NAMED ? plural(names.length, 'partition') : names.join(', ')}</strong> ${names.length > 1 ? 'stay' : 'stays'}. ${reason}</span></p>`);
+  return [...reasons].map(([reason, names]) => html`<p class="loss" key=${reason}><${Icon} name="warning" /><span><strong>${names.length > NAMED ? plural(names.length, 'partition') : names.join(', ')}</strong> will not move. ${reason}</span></p>`);
 }
 
-/** What a list of one's own runs into: brokers that are away, and partitions that nobody can copy. */
+/** Warnings for a custom assignment: target brokers that are down, and offline partitions that cannot be replicated. */
 function Obstacles({ moves }) {
   const away = useAway();
   const wanted = [...new Set(moves.flatMap(({ from, to }) => to.filter((node) => away.includes(node) && !from.includes(node))))];
   const offline = moves.filter(({ leader }) => leader < 0);
   return html`
-    ${wanted.length > 0 && html`<p class="loss"><${Icon} name="warning" /><span>Broker ${wanted.join(', ')} is away: what goes there is copied once it is back.</span></p>`}
-    ${offline.length > 0 && html`<p class="loss"><${Icon} name="warning" /><span><strong>${offline.length > NAMED ? plural(offline.length, 'partition') : offline.map(id).join(', ')}</strong> ${offline.length > 1 ? 'are' : 'is'} offline:
-      nothing is copied until a broker that has the records is back.</span></p>`}`;
+    ${wanted.length > 0 && html`<p class="loss"><${Icon} name="warning" /><span>${brokerNames(wanted)} ${wanted.length > 1 ? 'are' : 'is'} down. Replication to a broker starts when it returns.</span></p>`}
+    ${offline.length > 0 && html`<p class="loss"><${Icon} name="warning" /><span><strong>${offline.length > NAMED ? plural(offline.length, 'partition') : offline.map(id).join(', ')}</strong> ${offline.length > 1 ? 'are' : 'is'} offline.
+      Replication cannot start until a broker that has the records returns.</span></p>`}`;
 }
 
 function Spread({ plan, own, brokers }) {
   const moves = moving(plan);
-  const left = plan.left.length > 0 && html`<p>Broker ${plan.left.join(', ')} gets nothing: ${plan.left.length > 1 ? 'their disks are' : 'its disk is'} nearly full.</p>`;
+  const left = plan.left.length > 0 && html`<p>${brokerNames(plan.left)} ${plan.left.length > 1 ? 'are excluded because their disks are' : 'is excluded because its disk is'} nearly full.</p>`;
   const staying = html`<${Staying} partitions=${plan.partitions.filter(({ from, to }) => same(from, to))} />`;
   const stuck = plan.partitions.some((each) => each.stays_because && same(each.from, each.to));
-  if (!moves.length) return html`<p><strong>Nothing would move.</strong> ${own ? 'The replicas are there already.' : stuck ? '' : brokers > 1 ? 'These partitions are spread evenly.' : 'There is no other broker.'}</p>${left}${staying}`;
+  if (!moves.length) return html`<p><strong>No partitions will move.</strong> ${own ? 'The replicas are already on these brokers.' : stuck ? '' : brokers > 1 ? 'These partitions are already balanced.' : 'The cluster has only one broker.'}</p>${left}${staying}`;
   const fewer = moves.filter(({ from, to }) => to.length < from.length);
   return html`
-    <p><strong>${plural(moves.length, 'partition')} of ${count(plan.partitions.length)}</strong> would change. ${own ? 'Replicas are copied first' : moves.some(({ size_bytes: size }) => size === null) ? 'An unknown amount is copied first' : plan.copied_bytes > 0 ? `${bytes(plan.copied_bytes)} are copied first` : 'Nothing has to be copied'};
-      the old replicas are dropped when the new ones are in sync, and clients go on by themselves.</p>
+    <p><strong>${plural(moves.length, 'partition')} of ${count(plan.partitions.length)}</strong> will change. ${own ? 'The data is replicated first' : moves.some(({ size_bytes: size }) => size === null) ? 'An unknown amount of data is replicated first' : plan.copied_bytes > 0 ? `${bytes(plan.copied_bytes)} of data is replicated first` : 'No data has to be replicated'}.
+      The old replicas are removed once the new ones are in sync. Clients switch over automatically.</p>
     ${left}
-    ${fewer.length > 0 && html`<p class="loss"><${Icon} name="warning" /><span><strong>${plural(fewer.length, 'partition')}</strong> would have fewer copies than now, for good.</span></p>`}
-    ${plan.tight.map(({ broker, size, free }) => html`<p class="loss" key=${broker}><${Icon} name="warning" /><span>${bytes(size)} would be copied to broker ${broker}, whose disk has <strong>${bytes(free)}</strong> free.
-      It would be full, and nobody could write to what it has.</span></p>`)}
+    ${fewer.length > 0 && html`<p class="loss"><${Icon} name="warning" /><span><strong>${plural(fewer.length, 'partition')}</strong> will permanently have a lower replication factor.</span></p>`}
+    ${plan.tight.map(({ broker, size, free }) => html`<p class="loss" key=${broker}><${Icon} name="warning" /><span>${bytes(size)} will be replicated to broker ${broker}, whose disk has <strong>${bytes(free)}</strong> free.
+      The disk will fill up, and its partitions will reject writes.</span></p>`)}
     <${Obstacles} moves=${moves} />
     ${!own && staying}
     ${!own && html`<${Table} label="Brokers" columns=${BROKER_COLUMNS} rows=${plan.brokers} rowKey=${({ id: broker }) => broker} />`}

@@ -1,4 +1,4 @@
-// What can be done to subjects of the schema registry.
+// Dialogs that change schema registry subjects.
 import { useState } from '../vendor/preact-hooks.js';
 import { html } from '../lib/html.js';
 import { get, path, post, put, remove } from '../lib/api.js';
@@ -9,16 +9,16 @@ import { PlanDialog } from '../components/PlanDialog.js';
 const TYPES = [['AVRO', 'Avro'], ['PROTOBUF', 'Protobuf'], ['JSON', 'JSON Schema']];
 
 export const LEVELS = [
-  ['BACKWARD', 'BACKWARD: new readers, data of the latest version'],
-  ['BACKWARD_TRANSITIVE', 'BACKWARD_TRANSITIVE: new readers, data of all versions'],
-  ['FORWARD', 'FORWARD: readers of the latest version, new data'],
-  ['FORWARD_TRANSITIVE', 'FORWARD_TRANSITIVE: readers of all versions, new data'],
-  ['FULL', 'FULL: both, with the latest version'],
-  ['FULL_TRANSITIVE', 'FULL_TRANSITIVE: both, with all versions'],
-  ['NONE', 'NONE: anything goes'],
+  ['BACKWARD', 'BACKWARD: new schema can read data of the latest version'],
+  ['BACKWARD_TRANSITIVE', 'BACKWARD_TRANSITIVE: new schema can read data of all versions'],
+  ['FORWARD', 'FORWARD: latest version can read data of the new schema'],
+  ['FORWARD_TRANSITIVE', 'FORWARD_TRANSITIVE: all versions can read data of the new schema'],
+  ['FULL', 'FULL: both directions, with the latest version'],
+  ['FULL_TRANSITIVE', 'FULL_TRANSITIVE: both directions, with all versions'],
+  ['NONE', 'NONE: no compatibility checks'],
 ];
 
-/** Registers a version; what the node has against it is shown while somebody writes. */
+/** Registers a version. Compatibility is checked while the user types. */
 export function RegisterDialog({ subject: given = '', type: was = 'AVRO', text = '', references = [], onDone, onClose }) {
   const [subject, setSubject] = useState(given);
   const [type, setType] = useState(was);
@@ -28,11 +28,11 @@ export function RegisterDialog({ subject: given = '', type: was = 'AVRO', text =
     dryRun
       ? post(path`/compatibility/subjects/${subject}/versions`, body, { verbose: true })
       : post(path`/subjects/${subject}/versions`, body);
-  return html`<${PlanDialog} title=${given ? `Register a version of ${given}` : 'Register a schema'} action="Register" run=${run}
+  return html`<${PlanDialog} title=${given ? `Register a new version of ${given}` : 'Register a schema'} action="Register" run=${run}
       inputs=${[subject, type, schema]} ready=${Boolean(subject.trim() && schema.trim())} worth=${(checked) => checked.is_compatible}
       plan=${(checked) => html`<${Verdict} checked=${checked} />`}
-      done=${({ id, version }) => `Version ${version} of ${subject} has the id ${id}.`} onDone=${() => onDone(subject)} onClose=${onClose}>
-    ${!given && html`<${Field} label="Subject" value=${subject} onInput=${setSubject} autofocus name="subject" hint="For the values of a topic: its name and -value." />`}
+      done=${({ id, version }) => `Version ${version} of ${subject} is registered with schema ID ${id}.`} onDone=${() => onDone(subject)} onClose=${onClose}>
+    ${!given && html`<${Field} label="Subject" value=${subject} onInput=${setSubject} autofocus name="subject" hint="For the values of a topic, use the topic name followed by -value." />`}
     <${Field} label="Type" kind="select" options=${TYPES} value=${type} onInput=${setType} name="type" />
     <${Field} label="Schema" kind="area" rows="14" class="code" value=${schema} onInput=${setSchema} name="schema" />
   <//>`;
@@ -40,27 +40,27 @@ export function RegisterDialog({ subject: given = '', type: was = 'AVRO', text =
 
 function Verdict({ checked: { is_compatible: fits, messages = [] } }) {
   return fits
-    ? html`<p>It is compatible with the existing versions.</p>`
-    : html`<p>It is not compatible with the existing versions:</p><ul>${messages.map((message) => html`<li key=${message}>${message}</li>`)}</ul>`;
+    ? html`<p>The schema is compatible with the existing versions.</p>`
+    : html`<p>The schema is not compatible with the existing versions:</p><ul>${messages.map((message) => html`<li key=${message}>${message}</li>`)}</ul>`;
 }
 
 export function CompatibilityDialog({ subject, level: was, onDone, onClose }) {
   const [level, setLevel] = useState(was);
   const run = (dryRun) => (dryRun ? Promise.resolve({ level }) : put(path`/config/${subject}`, { compatibility: level }));
-  return html`<${PlanDialog} title="Compatibility of ${subject}" action="Set" run=${run} inputs=${[level]} worth=${() => level !== was}
-      plan=${() => html`<p>New versions are checked against it. Existing ones are left alone.</p>`}
-      done="${subject} is ${level} now." onDone=${onDone} onClose=${onClose}>
-    <${Field} label="What a new version must be compatible with" kind="select" options=${LEVELS} value=${level} onInput=${setLevel} name="level" />
+  return html`<${PlanDialog} title="Compatibility of ${subject}" action="Save" run=${run} inputs=${[level]} worth=${() => level !== was}
+      plan=${() => html`<p>The compatibility level applies to new versions. Existing versions are not checked again.</p>`}
+      done="Set the compatibility level of ${subject} to ${level}." onDone=${onDone} onClose=${onClose}>
+    <${Field} label="Compatibility level" kind="select" options=${LEVELS} value=${level} onInput=${setLevel} name="level" />
   <//>`;
 }
 
-/** Hides a subject; one that is hidden is removed for good. */
+/** Soft-deletes a subject, or permanently deletes one that is already soft-deleted. */
 export function DeleteSubjectDialog({ subject, hidden, onDone, onClose }) {
   const run = (dryRun) =>
     dryRun ? get(path`/subjects/${subject}/versions`, { deleted: hidden }) : remove(path`/subjects/${subject}`, { permanent: hidden });
-  return html`<${PlanDialog} title="Delete ${subject}" action=${hidden ? 'Remove for good' : 'Delete'} confirm=${hidden ? subject : ''} danger run=${run}
-      plan=${(versions) => html`<p>${plural(versions.length, 'version')} would ${hidden
-        ? 'be gone for good. Records that were written with them could not be read any more.'
-        : 'not be seen any more. Records that were written with them can still be read.'}</p>`}
-      done="${subject} is deleted." onDone=${onDone} onClose=${onClose} />`;
+  return html`<${PlanDialog} title="Delete ${subject}" action=${hidden ? 'Delete permanently' : 'Delete'} confirm=${hidden ? subject : ''} danger run=${run}
+      plan=${(versions) => html`<p>${plural(versions.length, 'version')} will ${hidden
+        ? 'be permanently deleted. Records that use a deleted version can no longer be deserialized.'
+        : 'be soft-deleted. Records that use a soft-deleted version can still be deserialized.'}</p>`}
+      done="Deleted subject ${subject}." onDone=${onDone} onClose=${onClose} />`;
 }

@@ -12,23 +12,23 @@ import { Badge, ChangeButton, CopyButton, PageHead } from '../components/parts.j
 import { Loaded } from '../components/states.js';
 import { CompatibilityDialog, DeleteSubjectDialog, RegisterDialog } from './subject-changes.js';
 
-/** The text over lines, so that it can be compared; what is no JSON, as Protobuf, has lines of its own. */
+/** Splits a schema into lines for the diff. JSON is formatted first; Protobuf keeps its own line breaks. */
 const lines = (text) => (layOut(text)?.map(([, piece]) => piece).join('') ?? text).split('\n');
 
-/** The topic whose rights those to a subject are. */
+/** The topic whose ACLs apply to a subject. */
 const topicOf = (subject) => subject.replace(/^:[^:]*:/, '').replace(/(.)-(?:value|key)$/, '$1');
 
 async function load(subject, signal) {
   const [numbers, config] = await Promise.all([
     get(path`/subjects/${subject}/versions`, { deleted: true }, signal),
-    // Who may see the schema need not see the settings.
+    // A user may be authorized to read the schema but not its config.
     get(path`/config/${subject}`, { defaultToGlobal: true }, signal).catch((error) => (error.status === 403 ? {} : Promise.reject(error))),
   ]);
   const seen = await get(path`/subjects/${subject}/versions`, {}, signal).catch((error) => (error.status === 404 ? [] : Promise.reject(error)));
   return { numbers, seen, level: config.compatibilityLevel };
 }
 
-/** One subject: a version beside the one before it, or beside any other, and what has changed between them. */
+/** One subject: the differences between a version and the previous one, or any other. */
 export default function SubjectPage({ params: { subject } }) {
   const [{ version = '', with: other = '' }, setQuery] = useQuery();
   const [dialog, setDialog] = useState('');
@@ -55,7 +55,7 @@ export default function SubjectPage({ params: { subject } }) {
     <//>
     <${Loaded} from=${versions} what="Loading versions">${() => html`
       <div class="versions">
-        ${numbers.length > 1 && html`<${Version} subject=${subject} number=${left} numbers=${numbers} seen=${seen} beside=${right} onChoose=${(number) => setQuery({ with: number })} label="Compare" gone />`}
+        ${numbers.length > 1 && html`<${Version} subject=${subject} number=${left} numbers=${numbers} seen=${seen} beside=${right} onChoose=${(number) => setQuery({ with: number })} label="Compare with" gone />`}
         <${Version} subject=${subject} number=${right} numbers=${numbers} seen=${seen} beside=${left} onChoose=${(number) => setQuery({ version: number, with: '' })} label="Version" />
       </div>`}<//>
     ${dialog === 'register' && latest.value && html`<${RegisterDialog} subject=${subject} type=${latest.value.schemaType} text=${lines(latest.value.schema).join('\n')}
@@ -65,7 +65,7 @@ export default function SubjectPage({ params: { subject } }) {
   <//>`;
 }
 
-/** A version whose lines are marked that the other one does not have. */
+/** One version, with the lines highlighted that the other version does not have. */
 function Version({ subject, number, numbers, seen, beside, label, gone = false, onChoose }) {
   const version = (which) => (signal) => get(path`/subjects/${subject}/versions/${which}`, { deleted: true }, signal);
   const shown = useLoad(version(number), [subject, number]);
@@ -73,9 +73,9 @@ function Version({ subject, number, numbers, seen, beside, label, gone = false, 
   const options = numbers.map((each) => [String(each), `${each}${seen.includes(each) ? '' : ' (deleted)'}`]).reverse();
   return html`<section class="panel">
     <header><${Field} label=${label} kind="select" options=${options} value=${String(number)} onInput=${onChoose} name=${label} />
-      ${shown.value && html`<span class="quiet push">id ${shown.value.id}, ${shown.value.schemaType ?? 'AVRO'}</span><${CopyButton} text=${shown.value.schema} label="Copy the schema" />`}</header>
+      ${shown.value && html`<span class="quiet push">ID ${shown.value.id}, ${shown.value.schemaType ?? 'AVRO'}</span><${CopyButton} text=${shown.value.schema} label="Copy the schema" />`}</header>
     <${Loaded} from=${shown} what="Loading the schema">${(schema) => html`
-      ${schema.references?.length > 0 && html`<p class="note references">Refers to ${schema.references.map(({ name, subject: to, version: of }) => html`
+      ${schema.references?.length > 0 && html`<p class="note references">References: ${schema.references.map(({ name, subject: to, version: of }) => html`
         <${Link} key=${name} href="/console/subjects/${encodeURIComponent(to)}?version=${of}">${name} (${to}, version ${of})<//> `)}</p>`}
       <pre tabindex="0" aria-label="Schema of version ${number}">${changedLines(lines(schema.schema), lines(other.value?.schema ?? schema.schema)).map(([changed, line], index) =>
         changed ? html`<mark key=${index} class=${gone ? 'gone' : 'new'}>${line}${'\n'}</mark>` : `${line}\n`)}</pre>`}<//>

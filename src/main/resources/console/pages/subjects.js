@@ -19,15 +19,15 @@ export const subjectHref = (subject) => `/console/subjects/${encodeURIComponent(
 
 const COLUMNS = [
   { key: 'subject', title: 'Subject', cell: ({ subject }) => html`<${Link} href=${subjectHref(subject)}>${subject}<//>` },
-  { key: 'state', title: 'State', width: '110px', cell: ({ deleted }) => (deleted ? html`<${Badge}>deleted<//>` : html`<span class="quiet">in use</span>`) },
+  { key: 'state', title: 'State', width: '110px', cell: ({ deleted }) => (deleted ? html`<${Badge}>deleted<//>` : html`<span class="quiet">active</span>`) },
   { key: 'versions', title: 'Versions', number: true, width: '100px', cell: ({ versions }) => count(versions) },
   { key: 'latest', title: 'Latest', number: true, width: '90px', cell: ({ version }) => version },
-  { key: 'id', title: 'Id', number: true, width: '90px', cell: ({ id }) => id },
+  { key: 'id', title: 'ID', number: true, width: '90px', cell: ({ id }) => id },
   { key: 'type', title: 'Type', width: '110px', cell: ({ type }) => type },
   { key: 'compatibility', title: 'Compatibility', width: '210px', cell: ({ compatibility }) => compatibility },
 ];
 
-/** All subjects of the schema registry; the node searches and cuts the list. */
+/** All subjects of the schema registry. The broker searches and pages the list. */
 export default function SubjectsPage() {
   const [{ search = '', deleted = '' }, setQuery] = useQuery();
   const [registering, setRegistering] = useState(false);
@@ -37,14 +37,14 @@ export default function SubjectsPage() {
     return { total: found.total, rows: found.subjects };
   };
   const pages = usePages(ask, [search, deleted], { pageSize: PAGE_SIZE, everyMs: 5_000 });
-  const about = pages.total === undefined ? ' ' : plural(pages.total, 'subject') + (search ? ` with “${search}” in the name` : '');
+  const about = pages.total === undefined ? ' ' : plural(pages.total, 'subject') + (search ? ` matching “${search}”` : '');
   return html`<${Page} fills>
     <${PageHead} title="Schemas" about=${about}>
       <${ChangeButton} class="primary" reason=${noSchemas} onClick=${() => setRegistering(true)}><${Icon} name="plus" />Register schema<//>
     <//>
     <div class="bar">
       <${SearchBox} label="Search subjects" value=${search} onSearch=${(text) => setQuery({ search: text })} />
-      <label class="check"><input type="checkbox" checked=${deleted === 'true'} onChange=${(event) => setQuery({ deleted: event.currentTarget.checked && 'true' })} />Deleted subjects</label>
+      <label class="check"><input type="checkbox" checked=${deleted === 'true'} onChange=${(event) => setQuery({ deleted: event.currentTarget.checked && 'true' })} />Show deleted subjects</label>
     </div>
     ${pages.error && pages.total !== undefined && html`<${Problem} error=${pages.error} />`}
     <${List} pages=${pages} search=${search} />
@@ -56,8 +56,8 @@ function List({ pages, search }) {
   if (pages.total === undefined) return pages.error ? html`<${Failed} error=${pages.error} retry=${pages.reload} />` : html`<${Loading} />`;
   if (pages.total === 0) {
     return search
-      ? html`<${Empty} title="No subject has that in its name" />`
-      : html`<${Empty} title="There are no schemas yet">Serializers for Avro, Protobuf and JSON Schema register them here: give them the address of this page's node as schema.registry.url.<//>`;
+      ? html`<${Empty} title="No matching subjects" />`
+      : html`<${Empty} title="No schemas">Avro, Protobuf and JSON Schema serializers register their schemas here. Set their schema.registry.url to the HTTP address of this broker.<//>`;
   }
   return html`<${VirtualTable} label="Subjects" columns=${COLUMNS} pages=${pages} rowKey=${({ subject }) => subject} />`;
 }

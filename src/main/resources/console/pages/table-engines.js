@@ -1,4 +1,4 @@
-// What to paste into an engine to read a table. The manual has the same for Spark.
+// Connection snippets for query engines. The manual has the same one for Spark.
 export const ENGINES = [['spark', 'Spark'], ['trino', 'Trino'], ['duckdb', 'DuckDB'], ['clickhouse', 'ClickHouse'], ['pyiceberg', 'PyIceberg'], ['polars', 'Polars']];
 
 const VERSION = '1.12.0';

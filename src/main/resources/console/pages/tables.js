@@ -12,23 +12,23 @@ const COLUMNS = [
   { key: 'name', title: 'Table', cell: ({ name }) => html`<${Link} href=${path`/console/tables/${name}`}>${name}<//>` },
   { key: 'rows', title: 'Rows', number: true, width: '120px', cell: ({ rows }) => count(rows) },
   { key: 'bytes', title: 'Size', number: true, width: '100px', cell: ({ bytes: size }) => bytes(size) },
-  { key: 'rejected', title: 'Rejected', number: true, width: '100px', about: 'Records that fit no column', cell: ({ rejected }) => count(rejected) },
-  { key: 'lag', title: 'Behind', width: '190px', cell: (table) => standing(table) },
+  { key: 'rejected', title: 'Rejected', number: true, width: '100px', about: 'Records that do not match the table schema', cell: ({ rejected }) => count(rejected) },
+  { key: 'lag', title: 'Lag', width: '190px', cell: (table) => standing(table) },
 ];
 
-/** How far a table is behind its topic, or what keeps it. */
-export const standing = ({ lag_records: records, lag_known: known, lag_ms: ms, trouble }) => (trouble ? html`<${Badge} tone="bad" title=${trouble}>does not go on<//>`
-  : records > 0 ? `${plural(records, 'record')}, ${duration(ms)}` : html`<span class="quiet">${known === false ? 'unknown' : 'nothing'}</span>`);
+/** The lag of a table, or the error that stalls it. */
+export const standing = ({ lag_records: records, lag_known: known, lag_ms: ms, trouble }) => (trouble ? html`<${Badge} tone="bad" title=${trouble}>stalled<//>`
+  : records > 0 ? `${plural(records, 'record')}, ${duration(ms)}` : html`<span class="quiet">${known === false ? 'unknown' : 'none'}</span>`);
 
-/** Topics that are tables as well. */
+/** Topics that have an Iceberg table. */
 export default function TablesPage() {
   const load = useLoad((signal) => get('/admin/tables', {}, signal), [], { everyMs: 5_000 });
   const tables = load.value?.tables ?? [];
   return html`<${Page}>
-    <${PageHead} title="Tables" about=${load.value ? plural(tables.length, 'topic is a table', 'topics are tables') : ' '} />
+    <${PageHead} title="Tables" about=${load.value ? plural(tables.length, 'Iceberg table') : ' '} />
     <${Incomplete} unanswered=${load.value?.unanswered} what="Tables" />
-    <${Loaded} from=${load} what="Asking for the tables">${() => (tables.length === 0
-      ? !load.value.unanswered.length && html`<${Empty} icon="tables" title="No topic is a table">Set <code>table.enable</code> in the settings of a topic, and Spark, Trino, DuckDB and others read it with SQL.<//>`
+    <${Loaded} from=${load} what="Loading tables">${() => (tables.length === 0
+      ? !load.value.unanswered.length && html`<${Empty} icon="tables" title="No tables">Set the topic config <code>table.enable=true</code> to query a topic with SQL from Spark, Trino, DuckDB and other engines.<//>`
       : html`<${Table} label="Tables" columns=${COLUMNS} rows=${tables} rowKey=${({ name }) => name} />`)}<//>
   <//>`;
 }

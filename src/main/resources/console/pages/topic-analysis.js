@@ -15,7 +15,7 @@ const COLUMNS = (all) => [
   { key: 'share', title: 'Share', cell: ({ records, partition }) => html`<${Meter} plain share=${records / all} label="Share of partition ${partition}" />` },
 ];
 
-/** What a topic is made of. The node reads all of it for that, so it is asked for by a button. */
+/** Statistics of a topic's records. Loaded on demand, because the broker has to read the whole topic. */
 export function TopicAnalysis({ topic, records }) {
   const [state, setState] = useState({ status: 'idle', told: null, error: null });
   const abort = useRef(null);
@@ -36,14 +36,14 @@ export function TopicAnalysis({ topic, records }) {
   const { status, told, error } = state;
   const running = status === 'running';
   if (status === 'idle') {
-    return html`<${Empty} icon="search" title="What is in this topic?">The node reads all of its ${records === undefined ? 'records' : plural(records, 'record')} once, and counts sizes, keys and tombstones.
-      <br /><br /><${ChangeButton} reading class="primary" needs=${{ topic: 'READ', of: topic }} onClick=${run}>Analyse<//><//>`;
+    return html`<${Empty} icon="search" title="Analyze this topic">The broker scans ${records === undefined ? 'all records' : `the whole topic (${plural(records, 'record')})`} once and reports sizes, keys and tombstones.
+      <br /><br /><${ChangeButton} reading class="primary" needs=${{ topic: 'READ', of: topic }} onClick=${run}>Analyze<//><//>`;
   }
   return html`
-    <div class="bar"><strong>${running ? 'Reading' : error ? 'Failed' : 'All of it was read'}</strong>
+    <div class="bar"><strong>${running ? 'Scanning' : error ? 'Failed' : 'Scan finished'}</strong>
       ${told && html`<span class="quiet">${plural(told.records, 'record')} and ${bytes(told.bytes)} in ${duration(told.elapsed_ms)}</span>`}
-      <span class="push">${running ? html`<button type="button" onClick=${() => abort.current.abort()}>Stop</button>` : html`<button type="button" onClick=${run}>Analyse again</button>`}</span></div>
-    ${running && records > 0 && html`<${Meter} plain share=${(told?.records ?? 0) / records} label="Read" />`}
+      <span class="push">${running ? html`<button type="button" onClick=${() => abort.current.abort()}>Stop</button>` : html`<button type="button" onClick=${run}>Analyze again</button>`}</span></div>
+    ${running && records > 0 && html`<${Meter} plain share=${(told?.records ?? 0) / records} label="Scanned" />`}
     <${Problem} error=${error} />
     ${told?.analysis && html`<${Figures} of=${told.analysis} />`}`;
 }
@@ -51,14 +51,14 @@ export function TopicAnalysis({ topic, records }) {
 function Figures({ of: { records, without_key: noKey, without_value: tombstones, with_headers: headers, distinct_keys: distinct, keys, values, times_ms: [oldest, newest] = [], partitions } }) {
   return html`
     <dl class="figures">
-      <${Figure} name="Records" note=${oldest === undefined ? ' ' : `in ${duration(newest - oldest)}`}>${compact(records)}<//>
-      <${Figure} name="Different keys" note=${distinct ? `${compact(Math.max(1, (records - noKey) / distinct))} of each on average` : 'no record has a key'}>${distinct ? `about ${compact(distinct)}` : '–'}<//>
-      <${Figure} name="Without a key" note=${share(noKey, records)}>${compact(noKey)}<//>
-      <${Figure} name="Tombstones" note="${share(tombstones, records)}, without a value">${compact(tombstones)}<//>
+      <${Figure} name="Records" note=${oldest === undefined ? ' ' : `spanning ${duration(newest - oldest)}`}>${compact(records)}<//>
+      <${Figure} name="Distinct keys" note=${distinct ? `${compact(Math.max(1, (records - noKey) / distinct))} records per key` : 'no records with a key'}>${distinct ? `about ${compact(distinct)}` : '–'}<//>
+      <${Figure} name="Null keys" note=${share(noKey, records)}>${compact(noKey)}<//>
+      <${Figure} name="Tombstones" note="${share(tombstones, records)}, null values">${compact(tombstones)}<//>
       <${Figure} name="With headers" note=${share(headers, records)}>${compact(headers)}<//>
-      <${Figure} name="Values" note="half of them up to ${bytes(values.median_up_to_bytes)}">${bytes(values.average_bytes)}<//>
-      <${Figure} name="Largest value" note="99 in 100 up to ${bytes(values.p99_up_to_bytes)}">${bytes(values.largest_bytes)}<//>
-      <${Figure} name="Keys" note="the largest ${bytes(keys.largest_bytes)}">${bytes(keys.average_bytes)}<//>
+      <${Figure} name="Average value" note="p50 at most ${bytes(values.median_up_to_bytes)}">${bytes(values.average_bytes)}<//>
+      <${Figure} name="Largest value" note="p99 at most ${bytes(values.p99_up_to_bytes)}">${bytes(values.largest_bytes)}<//>
+      <${Figure} name="Average key" note="largest ${bytes(keys.largest_bytes)}">${bytes(keys.average_bytes)}<//>
     </dl>
     ${oldest !== undefined && html`<p class="quiet">Timestamps from ${exactTime(oldest)} to ${exactTime(newest)}.</p>`}
     ${partitions.length > 1 && html`<${Table} label="Records by partition" columns=${COLUMNS(records)} rows=${partitions} rowKey=${({ partition }) => partition} />`}`;

@@ -12,15 +12,15 @@ const COLUMNS = [
   { key: 'state', title: 'State', width: '170px', cell: ({ state }) => html`<${Badge} tone=${/stable/i.test(state) ? 'good' : ''}>${state}<//>` },
   { key: 'type', title: 'Protocol', width: '120px', cell: ({ type }) => type },
   { key: 'members', title: 'Members', number: true, width: '110px', cell: ({ members }) => count(members) },
-  { key: 'lag', title: 'Lag', number: true, width: '130px', about: 'Records that are not consumed yet', cell: ({ lag }) => orUnknown(count, lag) },
-  { key: 'behind', title: 'Behind', number: true, width: '130px', about: 'Age of the first record that is not consumed yet', cell: ({ lag_ms: ms }) => orUnknown(duration, ms) },
+  { key: 'lag', title: 'Lag', number: true, width: '130px', about: 'Records not yet consumed', cell: ({ lag }) => orUnknown(count, lag) },
+  { key: 'behind', title: 'Time lag', number: true, width: '130px', about: 'Age of the oldest record not yet consumed', cell: ({ lag_ms: ms }) => orUnknown(duration, ms) },
 ];
 
-/** Who reads a topic, and how far behind. */
+/** The groups that consume a topic, with their lag. */
 export function TopicGroups({ topic }) {
   const load = useLoad((signal) => get(path`/admin/topics/${topic}/groups`, {}, signal), [topic], { everyMs: 5_000 });
-  return html`<${Loaded} from=${load} what="Asking the groups for their positions">${({ groups, unanswered }) => html`<${Incomplete} unanswered=${unanswered} what="Groups" />${
+  return html`<${Loaded} from=${load} what="Loading groups">${({ groups, unanswered }) => html`<${Incomplete} unanswered=${unanswered} what="Groups" />${
     groups.length === 0
-      ? !unanswered.length && html`<${Empty} title="No group has a position in this topic">A group is shown here once it has committed an offset.<//>`
-      : html`<${Table} label="Groups that read ${topic}" columns=${COLUMNS} rows=${groups} rowKey=${({ group_id: id }) => id} />`}`}<//>`;
+      ? !unanswered.length && html`<${Empty} title="No consumer groups">A group appears here once it has committed an offset for this topic.<//>`
+      : html`<${Table} label="Groups that consume ${topic}" columns=${COLUMNS} rows=${groups} rowKey=${({ group_id: id }) => id} />`}`}<//>`;
 }

@@ -11,25 +11,25 @@ import { TopicStore } from './topic-store.js';
 
 const COLUMNS = [
   { key: 'partition', title: 'Partition', sortable: true, width: '108px', cell: (row) => partitionLink(row, row.partition) },
-  { key: 'replicas', title: 'Replicas', least: 100, about: 'The leader is filled; dashed means not in sync', cell: (row) => html`<${Nodes} partition=${row} />` },
+  { key: 'replicas', title: 'Replicas', least: 100, about: 'Filled: leader. Dashed: not in the ISR.', cell: (row) => html`<${Nodes} partition=${row} />` },
   { key: 'state', title: 'State', width: '150px', cell: (row) => html`<${PartitionState} partition=${row} />` },
-  { key: 'start', title: 'First offset', number: true, sortable: true, width: '128px', cell: ({ start }) => orUnknown(count, start) },
+  { key: 'start', title: 'Start offset', number: true, sortable: true, width: '128px', cell: ({ start }) => orUnknown(count, start) },
   { key: 'end', title: 'End offset', number: true, sortable: true, width: '128px', cell: ({ end }) => orUnknown(count, end) },
   { key: 'size', title: 'Size', number: true, sortable: true, width: '100px', cell: ({ size }) => orUnknown(bytes, size) },
-  { key: 'lag', title: 'Replica lag', number: true, sortable: true, width: '116px', about: 'Records that the slowest replica lacks', cell: ({ lag }) => orUnknown(count, lag) },
+  { key: 'lag', title: 'Replica lag', number: true, sortable: true, width: '116px', about: 'Lag of the slowest replica, in records', cell: ({ lag }) => orUnknown(count, lag) },
 ];
 
-const REMOTE = { key: 'stored', title: 'In the store', number: true, sortable: true, width: '124px', about: 'Bytes in the object store', cell: ({ stored }) => bytes(stored) };
+const REMOTE = { key: 'stored', title: 'Remote size', number: true, sortable: true, width: '124px', about: 'Bytes in remote storage', cell: ({ stored }) => bytes(stored) };
 
 export function PartitionState({ partition }) {
   if (partition.leader < 0) return html`<${Badge} tone="bad">offline<//>`;
   if (partition.stale) return html`<${Badge} tone="warn">unknown<//>`;
-  if (partition.adding.length || partition.removing.length) return html`<${Badge} tone="accent">moving<//>`;
+  if (partition.adding.length || partition.removing.length) return html`<${Badge} tone="accent">reassigning<//>`;
   if (partition.under_replicated) return html`<${Badge} tone="warn">under-replicated<//>`;
-  return html`<span class="quiet">good</span>`;
+  return html`<span class="quiet">healthy</span>`;
 }
 
-/** A partition as it is registered, with what its replicas say of themselves. */
+/** Combines a partition's metadata with the state that its replicas report. */
 function row(registered, described) {
   const leader = described?.replicas.find(({ broker }) => broker === registered.leader);
   const lags = described?.replicas.filter(({ broker }) => broker !== registered.leader).map(({ lag }) => lag).filter((lag) => lag !== null) ?? [];

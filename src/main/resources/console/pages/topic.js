@@ -20,7 +20,7 @@ import { TopicPartitions } from './topic-partitions.js';
 
 const NO_BOUND = '-1';
 
-/** One topic: its figures, its partitions, who reads it, its settings, and what can be done to it. */
+/** One topic: its metrics, partitions, groups, configuration and actions. */
 export default function TopicPage({ params: { topic: name } }) {
   const [{ tab: asked }] = useQuery();
   const tab = partOf(asked, ['partitions', 'groups', 'settings', 'analysis']);
@@ -34,13 +34,13 @@ export default function TopicPage({ params: { topic: name } }) {
     return html`<${Page}><${PageHead} title=${name} />${topic.error ? html`<${Failed} error=${topic.error} retry=${topic.reload} about=${{ list: 'topics', name, href: topicHref }} />` : html`<${Loading} />`}<//>`;
   }
   const { partitions, internal } = topic.value;
-  const protectedReason = internal ? 'This topic belongs to the broker itself.' : '';
+  const protectedReason = internal ? 'This is an internal topic.' : '';
   const changed = () => [topic, figures, configs].forEach(({ reload }) => reload());
   return html`<${Page} fills=${!['groups', 'analysis'].includes(tab)}>
     <${PageHead} title=${name} about=${html`<${About} topic=${topic.value} configs=${configs.value?.configs} />`}>
       ${messagesButton(name)}
-      <${ChangeButton} needs=${{ topic: 'ALTER_CONFIGS', of: name }} onClick=${() => setDialog('about')} reason=${protectedReason}>Describe<//>
-      <${ChangeButton} onClick=${() => setDialog('clone')} reason=${protectedReason || noCreation} title="A new topic like this one"><${Icon} name="copy" />Clone<//>
+      <${ChangeButton} needs=${{ topic: 'ALTER_CONFIGS', of: name }} onClick=${() => setDialog('about')} reason=${protectedReason}>Edit details<//>
+      <${ChangeButton} onClick=${() => setDialog('clone')} reason=${protectedReason || noCreation} title="Create a topic with the same configuration"><${Icon} name="copy" />Clone<//>
       <${ChangeButton} needs=${{ topic: 'ALTER', of: name }} onClick=${() => setDialog('partitions')} reason=${protectedReason}><${Icon} name="plus" />Add partitions<//>
       <${ChangeButton} needs=${{ topic: 'DELETE', of: name }} class="danger" onClick=${() => setDialog('empty')} reason=${protectedReason}>Empty<//>
       <${ChangeButton} needs=${{ topic: 'DELETE', of: name }} class="danger" onClick=${() => setDialog('delete')} reason=${protectedReason}>Delete<//>
@@ -48,11 +48,11 @@ export default function TopicPage({ params: { topic: name } }) {
     <${Problem} error=${topic.error} />
     <${Figures} topic=${topic.value} figures=${figures.value?.topics[0]} configs=${configs.value?.configs} />
     <${Tabs} current=${tab} href=${(each) => path`/console/topics/${name}` + (each === 'partitions' ? '' : `?tab=${each}`)}
-      tabs=${[['partitions', 'Partitions', count(partitions.length)], ['groups', 'Groups'], ['settings', 'Settings', overrides(configs.value)], ['analysis', 'Analysis']]} />
+      tabs=${[['partitions', 'Partitions', count(partitions.length)], ['groups', 'Groups'], ['settings', 'Configuration', overrides(configs.value)], ['analysis', 'Analysis']]} />
     ${tab === 'partitions' && html`<${TopicPartitions} topic=${name} registered=${partitions} tiered=${value(configs.value?.configs, 'remote.storage.enable') === 'true'} />`}
     ${tab === 'analysis' && html`<${TopicAnalysis} topic=${name} records=${figures.value?.topics[0]?.records} />`}
     ${tab === 'groups' && html`<${TopicGroups} topic=${name} />`}
-    ${tab === 'settings' && html`<${Loaded} from=${configs} what="Reading the settings">${({ configs: all }) =>
+    ${tab === 'settings' && html`<${Loaded} from=${configs} what="Loading the configuration">${({ configs: all }) =>
       html`<${Settings} configs=${all} of="topic ${name}" own="DYNAMIC_TOPIC" needs=${{ topic: 'ALTER_CONFIGS', of: name }} onDone=${changed}
         save=${(changes, dryRun) => patch(path`/admin/topics/${name}/configs`, { configs: changes }, { dry_run: dryRun })} />`}<//>`}
     ${dialog === 'clone' && html`<${CloneDialog} topic=${topic.value} onClose=${close} onSend=${(target) => setDialog({ target })} />`}
@@ -64,13 +64,13 @@ export default function TopicPage({ params: { topic: name } }) {
   <//>`;
 }
 
-/** Its records can come along, once the new topic is there. */
+/** Clones a topic, and optionally copies its records once the clone exists. */
 function CloneDialog({ topic, onClose, onSend }) {
   const [records, setRecords] = useState(false);
-  // The dialog closes itself when it is done: what comes next waits until then.
+  // The dialog closes itself on success, so the next step is deferred until then.
   const done = ({ topic_name: name }) => setTimeout(() => (records ? onSend(name) : navigate(topicHref(name))));
-  return html`<${CreateTopicDialog} from=${likeTopic(topic)} title="A topic like ${topic.name}" onClose=${onClose} onDone=${done}>
-    <label class="check"><input type="checkbox" checked=${records} onChange=${(event) => setRecords(event.currentTarget.checked)} />Then copy the records into it</label><//>`;
+  return html`<${CreateTopicDialog} from=${likeTopic(topic)} title="Clone ${topic.name}" onClose=${onClose} onDone=${done}>
+    <label class="check"><input type="checkbox" checked=${records} onChange=${(event) => setRecords(event.currentTarget.checked)} />Also copy the records</label><//>`;
 }
 
 const overrides = (loaded) => (loaded ? count(loaded.configs.filter(({ source }) => source === 'DYNAMIC_TOPIC').length) : undefined);
@@ -85,12 +85,12 @@ function About({ topic, configs }) {
     ${topic.leaderless > 0 && html`<${Badge} tone="bad">${plural(topic.leaderless, 'partition')} offline<//>`}
     ${topic.under_replicated > 0 && html`<${Badge} tone="warn">${plural(topic.under_replicated, 'partition')} under-replicated<//>`}
     ${cleanup && html`<${Badge}>cleanup: ${cleanup}<//>`}
-    <code class="quiet" title="Topic id">${topic.id}</code>
-    ${seesAll && html`<${Link} href=${accessHref('rules', { type: 'TOPIC', name: topic.name })}>Who may use it<//>`}
+    <code class="quiet" title="Topic ID">${topic.id}</code>
+    ${seesAll && html`<${Link} href=${accessHref('rules', { type: 'TOPIC', name: topic.name })}>ACLs<//>`}
   </span>`;
 }
 
-/** What partitions have, or will have after their reassignment; they may differ. */
+/** The replica count after any reassignment in progress. It can differ between partitions. */
 function replicas(partitions) {
   const counts = partitions.map((partition) => partition.replicas.length - partition.removing.length);
   const [least, most] = [Math.min(...counts), Math.max(...counts)];
@@ -101,15 +101,15 @@ function Figures({ topic, figures, configs }) {
   const age = value(configs, 'retention.ms');
   const size = value(configs, 'retention.bytes');
   const cleanup = value(configs, 'cleanup.policy') ?? 'delete';
-  const sizeBound = size === undefined ? ' ' : size === NO_BOUND ? 'no bound on size' : `${bytes(Number(size))} a partition`;
+  const sizeBound = size === undefined ? ' ' : size === NO_BOUND ? 'no size limit' : `${bytes(Number(size))} per partition`;
   return html`<dl class="figures">
     <${Figure} name="Partitions" note=${replicas(topic.partitions)}>${count(topic.partitions.length)}<//>
-    <${Figure} name="Records" note="between start and end">${orUnknown(compact, figures?.records)}<//>
-    <${Figure} name="Size" note="logs of the leaders">${orUnknown(bytes, figures?.size_bytes)}<//>
+    <${Figure} name="Records" note="from start to end offset">${orUnknown(compact, figures?.records)}<//>
+    <${Figure} name="Size" note="leader replicas">${orUnknown(bytes, figures?.size_bytes)}<//>
     <${Figure} name="In" note=${perSecond(figures?.records_in_per_s).replace('/s', ' records/s')}>${orUnknown(bytesPerSecond, figures?.bytes_in_per_s)}<//>
     <${Figure} name="Out" note="to consumers">${orUnknown(bytesPerSecond, figures?.bytes_out_per_s)}<//>
     ${cleanup.includes('delete')
       ? html`<${Figure} name="Retention" note=${sizeBound}>${age === undefined ? '–' : duration(Number(age))}<//>`
-      : html`<${Figure} name="Retention" note="whatever its age">last of each key<//>`}
+      : html`<${Figure} name="Retention" note="compacted, no time limit">latest per key<//>`}
   </dl>`;
 }

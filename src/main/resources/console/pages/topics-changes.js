@@ -1,4 +1,4 @@
-// What can be done to several topics at once. The plan is that of each, put together.
+// Dialogs that change several topics at once. The plan combines the plans of all topics.
 import { useState } from '../vendor/preact-hooks.js';
 import { html } from '../lib/html.js';
 import { get, patch, path, post, remove } from '../lib/api.js';
@@ -11,7 +11,7 @@ import { Table } from '../components/Table.js';
 
 const AT_ONCE = 8;
 
-/** Asks for each topic, some at a time; what is refused is told beside the others. */
+/** Sends one request per topic, in batches. Errors are returned next to the successful results. */
 async function each(topics, ask) {
   const answers = [];
   for (let from = 0; from < topics.length; from += AT_ONCE) {
@@ -29,30 +29,30 @@ const COLUMNS = [
   { key: 'topic', title: 'Topic', cell: ({ topic }) => topic },
   { key: 'records', title: 'Records', number: true, width: '120px', cell: ({ plan, refused }) => (refused ? '–' : orUnknown(count, plan.use?.records)) },
   { key: 'size', title: 'Size', number: true, width: '100px', cell: ({ plan, refused }) => (refused ? '–' : orUnknown(bytes, plan.use?.bytes)) },
-  { key: 'use', title: 'Read by', cell: ({ plan, refused }) => (refused ? html`<span class="quiet">${refused.message}</span>` : plan.use?.groups.map(({ group_id: id }) => id).join(', ') || html`<span class="quiet">${plan.use?.unanswered.length ? 'unknown' : 'no group'}</span>`) },
+  { key: 'use', title: 'Groups', cell: ({ plan, refused }) => (refused ? html`<span class="quiet">${refused.message}</span>` : plan.use?.groups.map(({ group_id: id }) => id).join(', ') || html`<span class="quiet">${plan.use?.unanswered.length ? 'unknown' : 'none'}</span>`) },
 ];
 
 const sum = (answers, field) => answers.reduce((all, { plan }) => all + (plan?.use?.[field] ?? 0), 0);
 
 function Gone({ answers, children }) {
   const unknown = answers.some(({ plan }) => plan?.use?.records === null);
-  return html`<p><strong>${unknown ? 'An unknown number of records' : plural(sum(answers, 'records'), 'record')}</strong> (${unknown ? 'size unknown' : bytes(sum(answers, 'bytes'))}) in ${plural(done(answers), 'topic')} would be deleted for good. ${children}</p>
+  return html`<p><strong>${unknown ? 'An unknown number of records' : plural(sum(answers, 'records'), 'record')}</strong> (${unknown ? 'size unknown' : bytes(sum(answers, 'bytes'))}) in ${plural(done(answers), 'topic')} will be permanently deleted. ${children}</p>
     <${Table} label="Topics" columns=${COLUMNS} rows=${answers} rowKey=${({ topic }) => topic} />`;
 }
 
 export function DeleteTopicsDialog({ topics, onDone, onClose }) {
   return html`<${PlanDialog} wide title="Delete ${plural(topics.length, 'topic')}" action="Delete topics" confirm=${plural(topics.length, 'topic')} onDone=${onDone} onClose=${onClose}
     run=${(dryRun) => each(topics, (topic) => remove(path`/admin/topics/${topic}`, { dry_run: dryRun }))}
-    done=${(answers) => `${plural(done(answers), 'topic')} deleted.`} plan=${(answers) => html`<${Gone} answers=${answers}>The topics go with them.<//>`} />`;
+    done=${(answers) => `Deleted ${plural(done(answers), 'topic')}.`} plan=${(answers) => html`<${Gone} answers=${answers}>The topics will be deleted too.<//>`} />`;
 }
 
 export function EmptyTopicsDialog({ topics, onDone, onClose }) {
   return html`<${PlanDialog} wide title="Empty ${plural(topics.length, 'topic')}" action="Delete all records" confirm=${plural(topics.length, 'topic')} onDone=${onDone} onClose=${onClose}
     run=${(dryRun) => each(topics, (topic) => post(path`/admin/topics/${topic}/empty`, undefined, { dry_run: dryRun }))}
-    done=${(answers) => `${plural(done(answers), 'topic')} emptied.`} plan=${(answers) => html`<${Gone} answers=${answers}>The topics and their settings stay.<//>`} />`;
+    done=${(answers) => `Emptied ${plural(done(answers), 'topic')}.`} plan=${(answers) => html`<${Gone} answers=${answers}>The topics and their configuration are kept.<//>`} />`;
 }
 
-/** One setting for all of them. */
+/** Sets one config on all selected topics. */
 export function ConfigureTopicsDialog({ topics, onDone, onClose }) {
   const known = useLoad((signal) => get('/admin/topic-defaults', {}, signal), []);
   const [name, setName] = useState('retention.ms');
@@ -60,17 +60,17 @@ export function ConfigureTopicsDialog({ topics, onDone, onClose }) {
   const of = known.value?.configs.find((config) => config.name === name);
   const change = { [name]: value.trim() === '' ? null : value.trim() };
   const lost = (answers) => answers.flatMap(({ plan }) => plan?.losses ?? []);
-  return html`<${PlanDialog} title=${topics.length === 1 ? `A setting of ${topics[0]}` : `A setting of ${plural(topics.length, 'topic')}`} action="Save" inputs=${[change]} onDone=${onDone} onClose=${onClose}
+  return html`<${PlanDialog} title=${topics.length === 1 ? `Edit config of ${topics[0]}` : `Edit config of ${plural(topics.length, 'topic')}`} action="Save" inputs=${[change]} onDone=${onDone} onClose=${onClose}
       run=${(dryRun) => each(topics, (topic) => patch(path`/admin/topics/${topic}/configs`, { configs: change }, { dry_run: dryRun }))}
       confirm=${(answers) => (lost(answers).length ? plural(topics.length, 'topic') : '')}
-      done=${(answers) => `${name} of ${plural(done(answers), 'topic')} is changed.`}
-      plan=${(answers) => html`<p><code>${name}</code> of ${plural(done(answers), 'topic')} would be ${value.trim() === '' ? 'as the brokers have it' : html`<code>${value.trim()}</code>`}.</p>
+      done=${(answers) => `Updated ${name} for ${plural(done(answers), 'topic')}.`}
+      plan=${(answers) => html`<p><code>${name}</code> of ${plural(done(answers), 'topic')} will be set to ${value.trim() === '' ? 'the broker default' : html`<code>${value.trim()}</code>`}.</p>
         ${answers.filter(({ refused }) => refused).map(({ topic, refused }) => html`<p key=${topic}>${topic}: ${refused.message}</p>`)}
         <${Losses} losses=${lost(answers)} />`}>
     <div class="fields">
-      <${Field} label="Setting" kind="select" name="setting" value=${name} onInput=${(next) => { setName(next); setValue(''); }}
+      <${Field} label="Config" kind="select" name="setting" value=${name} onInput=${(next) => { setName(next); setValue(''); }}
         options=${(known.value?.configs ?? [{ name }]).map((config) => [config.name, config.name])} />
-      <${Field} label="Value" name="value" value=${value} onInput=${setValue} placeholder=${of?.value ?? 'as the brokers have it'} hint="Leave it empty to use the default of the brokers." />
+      <${Field} label="Value" name="value" value=${value} onInput=${setValue} placeholder=${of?.value ?? 'broker default'} hint="Leave empty to use the broker default." />
     </div>
     ${of && html`<p class="quiet">${of.documentation}</p>`}
   <//>`;

@@ -20,7 +20,7 @@ import { ConfigureTopicsDialog, DeleteTopicsDialog, EmptyTopicsDialog } from './
 const PAGE_SIZE = 100;
 
 const columns = (chosen, choose, owned) => [
-  { key: 'choose', title: 'Choose', hidden: true, spare: true, width: '38px', cell: ({ name, internal }) => !internal && html`<input type="checkbox" aria-label="Choose ${name}"
+  { key: 'choose', title: 'Select', hidden: true, spare: true, width: '38px', cell: ({ name, internal }) => !internal && html`<input type="checkbox" aria-label="Select ${name}"
     checked=${chosen.has(name)} onChange=${(event) => choose(name, event.currentTarget.checked)} />` },
   { key: 'name', title: 'Name', sortable: true, least: 124, cell: ({ name, description }) => html`${topicLink(name)}${description && html` <small title=${description}>${description}</small>`}` },
   ...(owned ? [{ key: 'owner', title: 'Owner', spare: true, width: '130px', cell: ({ owner }) => html`<span title=${owner}>${owner}</span>` }] : []),
@@ -28,16 +28,16 @@ const columns = (chosen, choose, owned) => [
   { key: 'partitions', title: 'Partitions', spare: true, number: true, sortable: true, width: '116px', cell: ({ partitions }) => count(partitions) },
   { key: 'replication_factor', title: 'Replicas', spare: true, number: true, width: '90px', cell: ({ replication_factor: replicas }) => replicas },
   { key: 'records', title: 'Records', number: true, sortable: true, width: '108px', cell: ({ records }) => orUnknown(compact, records) },
-  { key: 'size', title: 'Size', number: true, sortable: true, width: '100px', about: 'Logs of the leaders', cell: (topic) => orUnknown(bytes, topic.size_bytes) },
-  { key: 'rate', title: 'In', spare: true, number: true, sortable: true, width: '110px', cell: (topic) => orUnknown(bytesPerSecond, topic.bytes_in_per_s) },
-  { key: 'out', title: 'Out', spare: true, number: true, width: '110px', cell: (topic) => orUnknown(bytesPerSecond, topic.bytes_out_per_s) },
+  { key: 'size', title: 'Size', number: true, sortable: true, width: '100px', about: 'Total size of the leader replicas', cell: (topic) => orUnknown(bytes, topic.size_bytes) },
+  { key: 'rate', title: 'Bytes in', spare: true, number: true, sortable: true, width: '110px', cell: (topic) => orUnknown(bytesPerSecond, topic.bytes_in_per_s) },
+  { key: 'out', title: 'Bytes out', spare: true, number: true, width: '110px', cell: (topic) => orUnknown(bytesPerSecond, topic.bytes_out_per_s) },
 ];
 
 function TopicState({ topic }) {
   if (topic.leaderless) return html`<${Badge} tone="bad">${topic.leaderless} offline<//>`;
   if (topic.under_replicated) return html`<${Badge} tone="warn">${topic.under_replicated} under-replicated<//>`;
   if (topic.records === null || topic.leaderless === null) return html`<${Badge} tone="warn">unknown<//>`;
-  return topic.internal ? html`<${Badge}>internal<//>` : html`<span class="quiet">good</span>`;
+  return topic.internal ? html`<${Badge}>internal<//>` : html`<span class="quiet">healthy</span>`;
 }
 
 async function ask(query, page, signal) {
@@ -45,7 +45,7 @@ async function ask(query, page, signal) {
   return { total, rows: topics };
 }
 
-/** All topics; the node searches, sorts and cuts the list. */
+/** All topics. The broker searches, sorts and pages the list. */
 export default function TopicsPage() {
   const [query, setQuery] = useQuery();
   const { search = '', internal = '', sort = '', order = '' } = query;
@@ -70,17 +70,17 @@ export default function TopicsPage() {
       pages.reload();
     },
   };
-  const about = pages.total === undefined ? ' ' : plural(pages.total, 'topic') + (search ? ` with “${search}” in the name` : '');
+  const about = pages.total === undefined ? ' ' : plural(pages.total, 'topic') + (search ? ` matching “${search}”` : '');
   return html`<${Page} fills>
     <${PageHead} title="Topics" about=${about}>
       <${ChangeButton} class="primary" reason=${noCreation} onClick=${() => setDialog('create')}><${Icon} name="plus" />Create topic<//>
     <//>
     <div class="bar">
       <${SearchBox} label="Search topics" value=${search} onSearch=${(text) => setQuery({ search: text })} />
-      <label class="check"><input type="checkbox" checked=${internal === 'true'} onChange=${(event) => setQuery({ internal: event.currentTarget.checked && 'true' })} />Internal topics</label>
-      ${chosen.size > 0 && html`<span class="push bar"><span>${plural(chosen.size, 'topic')} chosen</span>
-        <button type="button" class="link" onClick=${() => setChosen(new Set())}>Choose none</button>
-        <${ChangeButton} onClick=${() => setDialog('configure')}>Change a setting<//>
+      <label class="check"><input type="checkbox" checked=${internal === 'true'} onChange=${(event) => setQuery({ internal: event.currentTarget.checked && 'true' })} />Show internal topics</label>
+      ${chosen.size > 0 && html`<span class="push bar"><span>${plural(chosen.size, 'topic')} selected</span>
+        <button type="button" class="link" onClick=${() => setChosen(new Set())}>Clear selection</button>
+        <${ChangeButton} onClick=${() => setDialog('configure')}>Edit config<//>
         <${ChangeButton} class="danger" onClick=${() => setDialog('empty')}>Empty<//>
         <${ChangeButton} class="danger" onClick=${() => setDialog('delete')}>Delete<//></span>`}
     </div>
@@ -99,12 +99,12 @@ function TopicList({ pages, search, sort, onSort, chosen, onChoose }) {
   if (pages.total === undefined) return pages.error ? html`<${Failed} error=${pages.error} retry=${pages.reload} />` : html`<${Loading} />`;
   if (pages.total === 0) {
     return search
-      ? html`<${Empty} title="No topic has “${search}” in its name">Every part of a name is looked at, in capitals or not.<//>`
+      ? html`<${Empty} title="No topics match “${search}”">The search is case-insensitive and matches any part of a name.<//>`
       : seesAll
-        ? html`<${Empty} title="There are no topics yet">Create one here, with bin/millrace topic create, or with any Kafka client.<//>`
-        : html`<${Empty} title="There is no topic that you may see">Whoever looks after access can give you rights to the ones you need.<//>`;
+        ? html`<${Empty} title="No topics">Create a topic here, with bin/millrace topic create, or with any Kafka client.<//>`
+        : html`<${Empty} title="No accessible topics">Ask an administrator for permissions on the topics that you need.<//>`;
   }
-  // A column that is empty as far as one sees is only in the way.
+  // Hide the owner column if no topic on the first page has an owner.
   const owned = Array.from({ length: Math.min(pages.total, PAGE_SIZE) }, (unused, index) => pages.rowAt(index)).some((topic) => topic?.owner);
   return html`<${VirtualTable} label="Topics" columns=${columns(chosen, onChoose, owned)} pages=${pages} rowKey=${({ id }) => id} sort=${sort} onSort=${onSort} />`;
 }

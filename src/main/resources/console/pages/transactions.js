@@ -15,17 +15,17 @@ import { Empty, Failed, Incomplete, Loaded, Loading, Problem } from '../componen
 const PAGE_SIZE = 100;
 const STATES = [['', 'Open'], ['all', 'All']];
 
-/** A transaction that has used up most of its time is about to be aborted. */
+/** Whether a transaction is close to its timeout. */
 const isOld = ({ age_ms: age, timeout_ms: timeout }) => age !== null && age > timeout * 0.8;
 
 export const TransactionState = ({ transaction }) =>
   html`<${Badge} tone=${isOld(transaction) ? 'warn' : transaction.open ? 'accent' : ''}>${transaction.state}<//>`;
 
-/** The client that last took the id, or began or ended a transaction with it, as far as its coordinator has heard. */
+/** The last client known to the coordinator that initialized this ID, or began or ended a transaction with it. */
 const Owner = ({ of: { client_id: client, client_host: host } }) =>
-  host === null ? html`<span class="quiet" title="Which client has an id is in no log: no node that has coordinated this id lately has heard of one">not known</span>` : html`<span title="${client} from ${host}">${client || 'no name'} from ${host}</span>`;
+  host === null ? html`<span class="quiet" title="The transaction log does not store the client, and no recent coordinator of this ID has received a request from it.">unknown</span>` : html`<span title="${client} from ${host}">${client || 'no client ID'} from ${host}</span>`;
 
-/** Transactional ids and what is open under them, the oldest first. */
+/** Transactional IDs and their open transactions, oldest first. */
 export default function TransactionsPage() {
   const [{ search = '', state = '', id = '' }, setQuery] = useQuery();
   const [aborting, setAborting] = useState('');
@@ -35,20 +35,20 @@ export default function TransactionsPage() {
   };
   const pages = usePages(ask, [search, state], { pageSize: PAGE_SIZE, everyMs: 3_000 });
   const columns = [
-    { key: 'id', title: 'Transactional id', least: 180, cell: ({ transactional_id: each }) => html`<button type="button" class="link" onClick=${() => setQuery({ id: each })}>${each}</button>` },
+    { key: 'id', title: 'Transactional ID', least: 180, cell: ({ transactional_id: each }) => html`<button type="button" class="link" onClick=${() => setQuery({ id: each })}>${each}</button>` },
     { key: 'state', title: 'State', width: '130px', cell: (transaction) => html`<${TransactionState} transaction=${transaction} />` },
-    { key: 'age', title: 'Open for', number: true, width: '110px', cell: ({ age_ms: age }) => (age === null ? '–' : duration(age)) },
-    { key: 'timeout', title: 'Aborted after', number: true, width: '120px', cell: ({ timeout_ms: timeout }) => duration(timeout) },
+    { key: 'age', title: 'Duration', number: true, width: '105px', cell: ({ age_ms: age }) => (age === null ? '–' : duration(age)) },
+    { key: 'timeout', title: 'Timeout', number: true, width: '105px', cell: ({ timeout_ms: timeout }) => duration(timeout) },
     { key: 'partitions', title: 'Partitions', number: true, width: '100px', cell: ({ open, partition_count: partitions }) => (open ? count(partitions) : '–') },
     { key: 'owner', title: 'Client', width: '190px', cell: (transaction) => html`<${Owner} of=${transaction} />` },
     { key: 'coordinator', title: 'Coordinator', number: true, width: '110px', cell: ({ coordinator }) => coordinator },
-    { key: 'abort', title: 'Change', stays: true, width: '100px', cell: (transaction) => transaction.state === 'Ongoing' && html`<${ChangeButton} needs=${{ transaction: 'WRITE', of: transaction.transactional_id }} class="danger" onClick=${() => setAborting(transaction.transactional_id)}>Abort<//>` },
+    { key: 'abort', title: 'Actions', stays: true, width: '100px', cell: (transaction) => transaction.state === 'Ongoing' && html`<${ChangeButton} needs=${{ transaction: 'WRITE', of: transaction.transactional_id }} class="danger" onClick=${() => setAborting(transaction.transactional_id)}>Abort<//>` },
   ];
-  const about = pages.total === undefined ? ' ' : listed(pages, state ? 'transactional id' : 'open transaction');
+  const about = pages.total === undefined ? ' ' : listed(pages, state ? 'transactional ID' : 'open transaction');
   return html`<${Page} fills>
     <${PageHead} title="Transactions" about=${about} />
     <div class="bar">
-      <${SearchBox} label="Search transactional ids" value=${search} onSearch=${(text) => setQuery({ search: text })} />
+      <${SearchBox} label="Search transactional IDs" value=${search} onSearch=${(text) => setQuery({ search: text })} />
       <${Choice} label="State" options=${STATES} value=${state} onChange=${(value) => setQuery({ state: value })} />
     </div>
     ${pages.error && pages.total !== undefined && html`<${Problem} error=${pages.error} />`}
@@ -64,8 +64,8 @@ function List({ pages, columns, open }) {
   if (pages.total === 0) {
     if (pages.unanswered.length) return null;
     return open
-      ? html`<${Empty} title="No transaction is open" icon="check">One that stays open holds back every reader of committed records.<//>`
-      : html`<${Empty} title="No transactional id is known">A producer with a transactional.id is shown here as soon as it begins.<//>`;
+      ? html`<${Empty} title="No open transactions" icon="check">A transaction that stays open blocks read_committed consumers.<//>`
+      : html`<${Empty} title="No transactional IDs">A producer with a transactional.id appears here once it has initialized.<//>`;
   }
   return html`<${VirtualTable} label="Transactions" columns=${columns} pages=${pages} rowKey=${({ transactional_id: id }) => id} />`;
 }
@@ -79,17 +79,17 @@ function TransactionDialog({ id, onClose }) {
   const load = useLoad((signal) => get(path`/admin/transactions/${id}`, {}, signal), [id], { everyMs: 3_000 });
   const footer = html`<button type="button" onClick=${onClose}>Close</button>`;
   return html`<${Dialog} title=${id} onClose=${onClose} footer=${footer}>
-    <${Loaded} from=${load} what="Asking the coordinator">${(transaction) => html`
+    <${Loaded} from=${load} what="Loading the transaction">${(transaction) => html`
       <dl class="facts">
         <dt>State</dt><dd><${TransactionState} transaction=${transaction} /></dd>
-        <dt>Began</dt><dd>${transaction.started_ms === null ? '–' : exactTime(transaction.started_ms)}</dd>
-        <dt>Changed last</dt><dd>${exactTime(transaction.updated_ms)}</dd>
-        <dt>Aborted after</dt><dd>${duration(transaction.timeout_ms)}</dd>
+        <dt>Started</dt><dd>${transaction.started_ms === null ? '–' : exactTime(transaction.started_ms)}</dd>
+        <dt>Last updated</dt><dd>${exactTime(transaction.updated_ms)}</dd>
+        <dt>Timeout</dt><dd>${duration(transaction.timeout_ms)}</dd>
         <dt>Client</dt><dd><${Owner} of=${transaction} /></dd>
-        <dt>Producer</dt><dd>id ${transaction.producer_id}, epoch ${transaction.producer_epoch}</dd>
+        <dt>Producer</dt><dd>ID ${transaction.producer_id}, epoch ${transaction.producer_epoch}</dd>
         <dt>Coordinator</dt><dd>broker ${transaction.coordinator}</dd>
       </dl>
-      ${transaction.partitions.length > 0 && html`<${Table} label="Partitions that wait for its outcome" columns=${PARTITION_COLUMNS} rows=${transaction.partitions}
+      ${transaction.partitions.length > 0 && html`<${Table} label="Partitions in the transaction" columns=${PARTITION_COLUMNS} rows=${transaction.partitions}
         rowKey=${({ topic, partition }) => `${topic}-${partition}`} />`}`}<//>
   <//>`;
 }
@@ -97,7 +97,7 @@ function TransactionDialog({ id, onClose }) {
 function AbortDialog({ id, onDone, onClose }) {
   return html`<${PlanDialog} title="Abort the transaction of ${id}" action="Abort" danger
       run=${(dryRun) => post(path`/admin/transactions/${id}/abort`, undefined, { dry_run: dryRun })}
-      done="The transaction of ${id} is aborted." onDone=${onDone} onClose=${onClose}
-      plan=${({ effect, transaction }) => html`<p>${effect} It has been open for ${duration(transaction.age_ms)}; readers of committed records go on behind it.</p>
+      done="The transaction of ${id} was aborted." onDone=${onDone} onClose=${onClose}
+      plan=${({ effect, transaction }) => html`<p>${effect} The transaction has been open for ${duration(transaction.age_ms)}. After the abort, read_committed consumers can advance past it.</p>
         <${Table} label="Partitions" columns=${PARTITION_COLUMNS} rows=${transaction.partitions} rowKey=${({ topic, partition }) => `${topic}-${partition}`} />`} />`;
 }

@@ -81,7 +81,7 @@ class AccessPageIT {
         browser.open("/");
         browser.type("input[name=username]", "admin");
         browser.type("input[name=password]", PASSWORD);
-        browser.press("Log in");
+        browser.press("Sign in");
         browser.await(".connection", "live");
     }
 

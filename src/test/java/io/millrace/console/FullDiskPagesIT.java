@@ -40,19 +40,19 @@ class FullDiskPagesIT {
                 browser.open("/");
                 browser.await(".findings li", "is full. 1 partition cannot be written: orders-0.");
                 browser.screenshot("overview-disk-full");
-                browser.press("Make room");
+                browser.press("Free up space");
                 browser.await("main", "disk.min.free.bytes");
-                browser.press("Make room in orders");
-                browser.press("Move it to other brokers");
-                browser.await("dialog .plan", "1 partition of 1 would change");
-                browser.await("dialog", "all but broker 2");
+                browser.press("Free up space in orders");
+                browser.press("Reassign to other brokers");
+                browser.await("dialog .plan", "1 partition of 1 will change");
+                browser.await("dialog", "except broker 2");
                 browser.screenshot("full-disk-move");
                 browser.press("Cancel");
-                browser.press("Make room in orders");
-                browser.press("Delete its records");
+                browser.press("Free up space in orders");
+                browser.press("Delete records");
                 browser.type("dialog [name=confirm]", "orders");
                 browser.press("Delete all records");
-                browser.await(".toast", RECORDS + " records of orders are gone.");
+                browser.await(".toast", "Deleted " + RECORDS + " records from orders");
                 browser.until(
                         "the disk has no room",
                         () -> disk.root().toFile().getUsableSpace() > RECORDS * 45_000L ? true : null);
@@ -64,7 +64,7 @@ class FullDiskPagesIT {
 
                 browser.open(cluster.node(1).http() + "/console/brokers/1");
                 browser.await(".panel", "Broker 1 is not ready");
-                browser.await(".trouble", "Changes need a majority of the brokers");
+                browser.await(".trouble", "require a majority of the brokers");
                 browser.screenshot("broker-not-ready");
                 browser.open(cluster.node(1).http() + "/console/brokers/2");
                 browser.await("main", "unreachable");

@@ -32,13 +32,13 @@ class MessagesPageIT {
     void writesAMessageFindsItAndShowsIt(HttpProbe http, BrowserSession browser) {
         http.createTopic("page-written", 3);
         browser.open("/console/messages/page-written");
-        browser.await(".state", "There are no messages here");
+        browser.await(".state", "No messages");
 
         browser.keys("n");
         browser.type("textarea[name=value]", "{\"big\":9007199254740993,\"text\":\"<b>&\"}");
         browser.await("select[name=key-as]").sendKeys("64-bit");
         browser.type("textarea[name=key]", "-9007199254740993");
-        browser.press("Add a header");
+        browser.press("Add header");
         browser.type("section[aria-label=Headers] input", "kind");
         browser.press("Produce");
         browser.await(".toast", "at offset 0");
@@ -63,11 +63,11 @@ class MessagesPageIT {
         produce(http, "page-full", 0, 20);
 
         browser.open("/console/messages/page-full?key=nobody");
-        browser.await(".state", "Nothing matches");
+        browser.await(".state", "No matching messages");
         browser.click("nav a", "Messages");
         browser.click("td a", "page-bare");
 
-        browser.await(".state", "There are no messages here");
+        browser.await(".state", "No messages");
         browser.press("Produce a message");
         browser.await("dialog textarea[name=value]");
     }
@@ -102,7 +102,7 @@ class MessagesPageIT {
         browser.script("Object.defineProperty(navigator, 'clipboard', { value: undefined }); return 0");
 
         browser.press("Copy the value");
-        browser.await(".toast", "The value is copied: 195 KB.");
+        browser.await(".toast", "copied to the clipboard (195 KB)");
         browser.press("Copy to form");
 
         assertThat(browser.await("textarea[name=value]").getAttribute("value")).hasSize(200_000);
@@ -147,7 +147,7 @@ class MessagesPageIT {
         produce(http, "page-many", 0, 10_500);
         browser.open("/console/messages/page-many?mode=oldest&key=k");
 
-        browser.await(".standing", "All was looked at");
+        browser.await(".standing", "Search complete");
 
         browser.await(".standing", "10,500 matches");
         browser.await(".badge", "500 not listed");

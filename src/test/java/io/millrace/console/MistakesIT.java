@@ -35,13 +35,13 @@ class MistakesIT {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            topics/Mistaken-Orders        | There is no topic “Mistaken-Orders”       | topics/mistaken-orders
-            topics/mistaken-ordres        | There is no topic “mistaken-ordres”       | topics/mistaken-orders
-            messages/mistaken-order       | There is no topic “mistaken-order”        | messages/mistaken-orders
-            dead-letters/mistakenletters  | There is no topic “mistakenletters”       | dead-letters/mistaken-letters
-            partitions/MISTAKEN-orders/1  | There is no topic “MISTAKEN-orders”       | partitions/mistaken-orders/1
-            groups/mistaken-biling        | There is no group “mistaken-biling”       | groups/mistaken-billing
-            subjects/Mistaken-value       | There is no subject “Mistaken-value”      | subjects/mistaken-value
+            topics/Mistaken-Orders        | Topic “Mistaken-Orders” not found         | topics/mistaken-orders
+            topics/mistaken-ordres        | Topic “mistaken-ordres” not found         | topics/mistaken-orders
+            messages/mistaken-order       | Topic “mistaken-order” not found          | messages/mistaken-orders
+            dead-letters/mistakenletters  | Topic “mistakenletters” not found         | dead-letters/mistaken-letters
+            partitions/MISTAKEN-orders/1  | Topic “MISTAKEN-orders” not found         | partitions/mistaken-orders/1
+            groups/mistaken-biling        | Group “mistaken-biling” not found         | groups/mistaken-billing
+            subjects/Mistaken-value       | Subject “Mistaken-value” not found        | subjects/mistaken-value
             """)
     void offersWhatWasMeant(String address, String sentence, String meant) {
         browser.open("/console/" + address);
@@ -57,11 +57,11 @@ class MistakesIT {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            topics/nothing-like-it                     | There is no topic “nothing-like-it”
-            partitions/mistaken-orders/9               | Its partitions are 0 to 1
-            partitions/mistaken-orders/first           | Its partitions are 0 to 1
-            brokers/77                                 | There is Broker 1
-            tpics                                      | There is no such page
+            topics/nothing-like-it                     | Topic “nothing-like-it” not found
+            partitions/mistaken-orders/9               | has partitions 0 to 1
+            partitions/mistaken-orders/first           | has partitions 0 to 1
+            brokers/77                                 | Current brokers: Broker 1
+            tpics                                      | Page not found
             Topics/mistaken-orders?tab=Settings        | retention.ms
             topics/mistaken-orders?tab=nonsense        | End offset
             groups/mistaken-billing?tab=nonsense       | Lag

@@ -238,7 +238,7 @@ class OperationsPagesIT {
                             + "return lag.getBoundingClientRect().right <= box.getBoundingClientRect().right"))
                     .as("the lag of a group is in sight")
                     .isEqualTo(true);
-            browser.press("Pages");
+            browser.press("Menu");
             browser.await(".nav a span", "Transactions");
             browser.press("Messages");
             browser.await("h1", "Messages");

@@ -33,21 +33,21 @@ class PartitionsPageIT {
         browser.await("[aria-label=Replicas] td", "31");
         browser.await("[aria-label=Segments] td", "active");
 
-        browser.press("Look");
+        browser.press("Scan");
 
-        browser.await("[aria-label='Hottest keys'] tbody tr", "often");
-        assertThat(browser.await("[aria-label='Hottest keys'] tbody tr").getText())
+        browser.await("[aria-label='Hot keys'] tbody tr", "often");
+        assertThat(browser.await("[aria-label='Hot keys'] tbody tr").getText())
                 .contains("often")
                 .contains("30");
         browser.screenshot("partition");
-        browser.click("[aria-label='Hottest keys'] a", "often");
+        browser.click("[aria-label='Hot keys'] a", "often");
         browser.await(".standing", "30 matches");
     }
 
     @Test
     void saysWhyAPartitionCannotGoWhereNoBrokerIs() {
         browser.open("/console/partitions?search=looked-into");
-        browser.click("input[aria-label='Choose looked-into-0']");
+        browser.click("input[aria-label='Select looked-into-0']");
         browser.press("Reassign");
 
         browser.type("dialog [name=own]", "9");

@@ -62,7 +62,7 @@ class RestrictedUserIT {
             "/console/alerts");
 
     /** A missing right, or that there is nothing: what may not be seen is not there. */
-    private static final Pattern SAYS_WHY = Pattern.compile("User:ann may not [A-Z_]+ |It was never made|There is no ");
+    private static final Pattern SAYS_WHY = Pattern.compile("User:ann may not [A-Z_]+ |It does not exist|” not found");
 
     private static FatJarNode node = new FatJarNode(Path.of(""), Map.of());
 
@@ -147,8 +147,8 @@ class RestrictedUserIT {
             browser.open("/");
             browser.type("input[name=username]", "ann");
             browser.type("input[name=password]", PASSWORD);
-            browser.press("Log in");
-            browser.await(".connection", "no live figures");
+            browser.press("Sign in");
+            browser.await(".connection", "no live metrics");
             browser.await("main", "orders");
             assertThat(browser.address()).as("what there is to see").isEqualTo("/console/topics");
             assertThat(browser.all("main [role=alert]")).isEmpty();
@@ -165,7 +165,7 @@ class RestrictedUserIT {
             browser.open("/console/topics/orders");
             browser.until("the right that is missing is not said", () -> {
                 String why = browser.await("button.danger").getAttribute("title");
-                return String.valueOf(why).contains("You may not delete topic orders") ? true : null;
+                return String.valueOf(why).contains("DELETE permission on topic orders") ? true : null;
             });
             assertThat(browser.all(".nav a").stream().map(WebElement::getText))
                     .as("only pages that show something")
@@ -176,7 +176,7 @@ class RestrictedUserIT {
             browser.open("/console/messages/orders");
             browser.await("main", "three apples");
             browser.open("/console/messages/cards?at=0:0");
-            browser.await("main", "Some fields are hidden from you");
+            browser.await("main", "Some fields are masked");
             browser.await(".payload pre", "\"kind\": \"visa\"");
             assertThat(browser.await("main").getText())
                     .contains("\"number\": \"***\"")
@@ -190,7 +190,7 @@ class RestrictedUserIT {
             browser.await("td", "Nobody in group billing");
             browser.until("mute does not say which right is missing", () -> {
                 String why = browser.await("td .menu button").getAttribute("title");
-                return String.valueOf(why).contains("You may not") ? true : null;
+                return String.valueOf(why).contains("Requires ALTER") ? true : null;
             });
             assertThat(
                             browser.script(
@@ -203,12 +203,12 @@ class RestrictedUserIT {
             changePassword();
             // The page that is open asks by itself, and may hear of it first.
             browser.script("document.querySelector('a[href=\"/console/topics\"]')?.click(); return 0");
-            browser.await(".problem", "Your login has ended");
+            browser.await(".problem", "Your session has ended");
             String left = browser.address().contains("alerts") ? "/console/alerts" : "/console/topics";
             browser.screenshot("login-ended");
             browser.type("input[name=username]", "ann");
             browser.type("input[name=password]", PASSWORD);
-            browser.press("Log in");
+            browser.press("Sign in");
             browser.await("main", left.endsWith("alerts") ? "billing" : "orders");
             assertThat(browser.address()).isEqualTo(left);
         }

@@ -43,7 +43,7 @@ class StorePageIT {
                 store.faults((method, path) -> StoreFault.BUSY);
                 write(node, 1);
 
-                browser.await(".figure.bad", "for broker 1");
+                browser.await(".figure.bad", "from broker 1");
             }
         }
     }

@@ -60,7 +60,7 @@ class SubjectsPageIT {
         browser.screenshot("subject-register");
 
         browser.type("dialog [name=schema]", SECOND);
-        browser.await("dialog .plan", "It is compatible with");
+        browser.await("dialog .plan", "schema is compatible with");
         browser.press("Register");
 
         browser.await(".toast", "Version 2 of strict-value");

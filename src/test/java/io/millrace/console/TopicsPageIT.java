@@ -27,7 +27,7 @@ class TopicsPageIT {
         browser.press("Create topic");
         browser.type("dialog [name=name]", "made.by.hand");
         browser.type("dialog [name=partitions]", "3");
-        browser.await("dialog .plan h3", "3 partitions would be placed like this");
+        browser.await("dialog .plan h3", "for 3 partitions");
         assertThat(http.get("/admin/topics/made.by.hand").status()).isEqualTo(404);
         browser.screenshot("topic-create");
 
@@ -75,7 +75,7 @@ class TopicsPageIT {
         browser.type("dialog [name=confirm]", "doomed");
         browser.press("Delete topic");
 
-        browser.await(".toast", "doomed is deleted.");
+        browser.await(".toast", "Deleted topic doomed");
         assertThat(http.get("/admin/topics/doomed").status()).isEqualTo(404);
     }
 
@@ -113,7 +113,7 @@ class TopicsPageIT {
         browser.await("dialog .plan", "2 records");
         browser.type("dialog [name=confirm]", "full");
         browser.press("Delete all records");
-        browser.await(".toast", "2 records of full are gone.");
+        browser.await(".toast", "Deleted 2 records from full");
         browser.press("Add partitions");
         browser.await("dialog .plan", "1 new partition");
         browser.press("Add partitions");
@@ -137,7 +137,7 @@ class TopicsPageIT {
         browser.type("dialog [name=confirm]", "aging");
         browser.press("Save");
 
-        browser.await(".toast", "retention.ms of topic aging is changed.");
+        browser.await(".toast", "Updated retention.ms for topic aging");
     }
 
     @Test
@@ -151,18 +151,18 @@ class TopicsPageIT {
         browser.press("Create topic");
         browser.await("dialog .plan", "10 messages");
         browser.press("Send 10");
-        browser.await("dialog .plan", "10 of 10 are written");
+        browser.await("dialog .plan", "10 of 10 sent");
         browser.press("Close");
 
         browser.open("/console/topics?search=batch-one");
-        browser.click("input[aria-label='Choose batch-one']");
-        browser.click("input[aria-label='Choose batch-one-copy']");
+        browser.click("input[aria-label='Select batch-one']");
+        browser.click("input[aria-label='Select batch-one-copy']");
         browser.press("Delete");
         browser.await("dialog .plan", "20 records");
         browser.type("dialog [name=confirm]", "2 topics");
         browser.press("Delete topics");
 
-        browser.await(".toast", "2 topics deleted.");
+        browser.await(".toast", "Deleted 2 topics");
         assertThat(http.get("/admin/topics/batch-one-copy").status()).isEqualTo(404);
     }
 

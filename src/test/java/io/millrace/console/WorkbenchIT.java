@@ -199,7 +199,7 @@ class WorkbenchIT {
 
         browser.await(".standing", "111 matches");
         browser.press("Export");
-        String table = browser.await(".sheet a", "spreadsheets").getAttribute("href");
+        String table = browser.await(".sheet a", "CSV").getAttribute("href");
         assertThat(table).contains("format=csv");
         assertThat(http.get(table.substring(table.indexOf("/topics"))).body().lines())
                 .hasSize(112);
@@ -256,8 +256,8 @@ class WorkbenchIT {
     void chosenMessagesGoToAnotherTopic() {
         http.createTopic("bench-target", 1);
         browser.open(PAGE + "?mode=oldest");
-        browser.click("input[aria-label='Choose 0:1']");
-        browser.click("input[aria-label='Choose 0:3']");
+        browser.click("input[aria-label='Select 0:1']");
+        browser.click("input[aria-label='Select 0:3']");
         browser.press("Send 2");
         browser.await("dialog .plan", "2 messages");
         assertThat(browser.obstacles()).isEmpty();
@@ -265,8 +265,8 @@ class WorkbenchIT {
         browser.type("dialog [name=target]", "bench-target");
         browser.press("Send 2");
 
-        browser.await("dialog .plan", "2 of 2 are written");
-        browser.press("Look at them");
+        browser.await("dialog .plan", "2 of 2 sent");
+        browser.press("View messages");
         browser.await(".standing", "2 matches");
         browser.await("tbody code", "k3");
     }

@@ -42,10 +42,11 @@ class WorstDayIT {
             browser.open("/");
             assertThat(browser.await(".findings li", "only-there-0").getText())
                     .as("what is wrong has its time and its next step")
-                    .contains("offline", "since", "Bring broker 3 back");
+                    .contains("offline", "Recover broker 3")
+                    .containsPattern("for \\d[\\d.]* (s|min)");
             assertThat(browser.all(".all-well")).isEmpty();
             assertThat(browser.await(".findings li", "strict-0").getText())
-                    .contains("cannot be written with acks=all", "Bring broker 3 back");
+                    .contains("cannot be written with acks=all", "Recover broker 3");
             assertThat(new HttpProbe(cluster.node(1).http())
                             .get("/admin/brokers/3/history")
                             .json()
@@ -54,41 +55,41 @@ class WorstDayIT {
                     .isEqualTo(3);
             browser.screenshot("overview-broker-away");
 
-            browser.press("Bring broker 3 back");
+            browser.press("Recover broker 3");
             browser.await(".trouble", "1 partition is offline");
             browser.await(".trouble", "systemctl start millrace");
             browser.screenshot("broker-away");
-            browser.press("Its disk is lost");
-            assertThat(browser.await(".trouble", "Begin anew").getText())
-                    .containsSubsequence("First, Begin anew", "only-there-0", "Then replace", "empty data directory");
+            browser.press("Replace a lost disk");
+            assertThat(browser.await(".trouble", "First, recover").getText())
+                    .containsSubsequence("First, recover", "only-there-0", "Then replace", "empty data directory");
             browser.screenshot("broker-disk-lost");
             browser.press("Drain");
-            browser.await("dialog .plan", "0 partitions would move");
+            browser.await("dialog .plan", "0 partitions will move");
             assertThat(browser.await("dialog button.primary").isEnabled()).isFalse();
             browser.press("Cancel");
 
             takeBackAMove(browser);
 
             browser.open("/console/partitions?search=copied");
-            browser.click("input[aria-label='Choose copied-0']");
-            browser.click("input[aria-label='Choose copied-1']");
+            browser.click("input[aria-label='Select copied-0']");
+            browser.click("input[aria-label='Select copied-1']");
             browser.press("Reassign");
             browser.await("dialog .plan", "3 copies need as many brokers");
             assertThat(browser.await("dialog button.primary").isEnabled()).isFalse();
             browser.type("dialog [name=replicas]", "2");
-            browser.await("dialog .plan .badge.bad", "2 copies instead of 3");
+            browser.await("dialog .plan .badge.bad", "2 replicas instead of 3");
             browser.press("Cancel");
 
             browser.open("/console/partitions/only-there/0");
             browser.press("Reassign");
             browser.await("dialog .plan", "nobody can copy it");
-            assertThat(browser.await("dialog .plan").getText()).doesNotContain("clients go on");
+            assertThat(browser.await("dialog .plan").getText()).doesNotContain("Clients switch over");
             browser.press("Cancel");
-            browser.press("Begin anew without its records");
-            browser.await("dialog .plan", "would be lost for good");
+            browser.press("Recreate without its records");
+            browser.await("dialog .plan", "will be permanently lost");
             browser.type("dialog [name=confirm]", "only-there-0");
-            browser.press("Begin anew, without its records");
-            browser.await(".toast", "can be written and read again");
+            browser.press("Recreate and accept data loss");
+            browser.await(".toast", "is online again");
 
             browser.until("the election is not in the trail", () -> {
                 browser.open("/console/audit"); // An event is written a moment after what it tells of.
@@ -111,17 +112,18 @@ class WorstDayIT {
         String move = "{\"partitions\":[{\"topic\":\"moved\",\"partition\":0%s}]}";
         http.post("/admin/reassignments", move.formatted(",\"replicas\":[1,3]"));
         browser.open("/console/partitions/moved/0");
-        browser.press("Take back the move");
+        browser.press("Cancel reassignment");
         browser.await("dialog .plan");
         http.post("/admin/reassignments", move.formatted(""));
-        browser.press("Take it back");
-        browser.await("dialog .problem", "The move had ended before");
+        browser.press("Cancel reassignment");
+        browser.await("dialog .problem", "already completed");
         browser.press("Cancel");
 
         http.post("/admin/reassignments", move.formatted(",\"replicas\":[1,3]"));
         browser.open("/console/partitions/moved/0");
-        browser.press("Take back the move");
-        browser.press("Take it back");
-        browser.await(".toast", "taken back: the copies of moved-0 are on brokers 1, 2, as before");
+        browser.press("Cancel reassignment");
+        browser.await("dialog .plan");
+        browser.press("Cancel reassignment");
+        browser.await(".toast", "replicas of moved-0 remain on brokers 1, 2");
     }
 }

@@ -121,10 +121,10 @@ class FirstMinuteIT {
             assertThat(browser.address()).isEqualTo("/console/topics?q=ord");
             browser.await(".connection", "live");
             assertThat(browser.script("return document.cookie + '!'")).isEqualTo("!");
-            browser.press("Log out");
-            browser.await("h1", "Log in");
+            browser.press("Sign out");
+            browser.await("h1", "Sign in");
             browser.open("/");
-            browser.await("h1", "Log in");
+            browser.await("h1", "Sign in");
             assertThat(browser.complaints()).isEmpty();
         }
     }
@@ -132,7 +132,7 @@ class FirstMinuteIT {
     private static void logIn(BrowserSession browser, String password) {
         browser.type("input[name=username]", "admin");
         browser.type("input[name=password]", password);
-        browser.press("Log in");
+        browser.press("Sign in");
     }
 
     /** In a network of its own, so that nobody but the test comes by. */
