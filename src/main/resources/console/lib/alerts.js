@@ -1,19 +1,19 @@
-// What is wrong in the whole cluster, asked for once for all who show it.
+// Cluster-wide alerts, polled once for all components that show them.
 import { useEffect } from '../vendor/preact-hooks.js';
 import { get } from './api.js';
 import { Store, useStore } from './store.js';
 
 const EVERY_MS = 5_000;
-/** What has just begun is looked at more often. */
+/** Poll interval while a problem is too recent to be an alert. */
 const SOON_MS = 2_000;
 const REFUSED_MS = 30_000;
 
-/** {value: {alerts, young, notices, unanswered}, error, loading, reload} as useLoad has it. */
+/** {value: {alerts, young, notices, unanswered}, error, loading, reload}, in the shape that useLoad returns. */
 const state = new Store({ value: undefined, error: null, loading: true, reload: () => look() });
 let watchers = 0;
 let timer = 0;
 
-/** Times as this browser's clock has them, which may differ from the node's. */
+/** Converts timestamps to the browser's clock, which may differ from the broker's. */
 function here({ time_ms: now, ...found }) {
   const ahead = now ? Date.now() - now : 0;
   const timed = (alerts = []) => alerts.map((alert) => {
@@ -50,22 +50,25 @@ export function useAlerts() {
   return useStore(state);
 }
 
-/** Those that nobody has muted. */
+/** The alerts that are not muted. */
 export const loud = (alerts = []) => alerts.filter(({ muted }) => !muted);
 
 export const useAlertTally = () => loud(useAlerts().value?.alerts).length;
 
+/** The broker's name for the alert about a stalled group. */
+export const STALLED = 'standstill';
+
 const RANK = { critical: 0, warning: 1, notice: 2 };
 
-/** Causes come before what follows from them; of a group that does not get on, what is lost for good comes first. Anything else is in between. */
-const WEIGHT = { no_quorum: -1, 'data-loss': 0, poison: 1, 'no-owner': 1, standstill: 1, rebalances: 3, under_replicated: 3, lag: 4 };
+/** Causes sort before their effects, and data loss sorts first among a group's alerts. Unlisted alerts sort in the middle. */
+const WEIGHT = { no_quorum: -1, 'data-loss': 0, poison: 1, 'no-owner': 1, [STALLED]: 1, rebalances: 3, under_replicated: 3, lag: 4 };
 const weight = ({ alert }) => WEIGHT[alert] ?? 2;
 
-/** The worst first, and of those alike what has lasted longest. */
+/** Sorts by severity, then by weight, then oldest first. */
 export const byUrgency = (one, other) => RANK[one.severity] - RANK[other.severity] || weight(one) - weight(other) || (one.since ?? Infinity) - (other.since ?? Infinity);
 
-/** Everything that somebody should know of now, young ones and alerts alike, the worst first. */
+/** All unmuted problems, including recent ones that are not alerts yet, most urgent first. */
 export const findings = ({ alerts, young }) => [...loud(alerts), ...loud(young)].sort(byUrgency);
 
-/** What a node knows an alert by. */
+/** The identity of an alert. */
 export const alertId = ({ alert, group, broker, path = '', link = '' }) => [alert, group ?? broker ?? '', path, link].join(' ');

@@ -1,4 +1,4 @@
-// Sizes and times as people type them, "5 MB" or "1h30m": the node takes them everywhere, here they are only said back in words.
+// Sizes and durations with units, such as "5 MB" or "1h30m". The broker accepts them everywhere; the console parses them for display.
 import { bytes, duration, plural } from './format.js';
 
 const PART = /([0-9]+(?:\.[0-9]+)?)\s*([a-z]+)\s*/gy;
@@ -21,15 +21,15 @@ function read(text, units) {
   return typed && end === typed.length ? sum : NaN;
 }
 
-/** Bytes, also those of "5 MB/s"; NaN for what is no size. */
+/** Parses a size, or a rate such as "5 MB/s", into bytes. NaN if invalid. */
 export const sizeOf = (text) => read(String(text ?? '').replace(/\s*\/s$/, ''), SIZES);
 
-/** Milliseconds; NaN for what is no time. */
+/** Parses a duration into milliseconds. NaN if invalid. */
 export const timeOf = (text) => read(text, TIMES);
 
 const SPELLED = [['week', 6048e5], ['day', 864e5], ['hour', 36e5], ['minute', 6e4], ['second', 1e3]];
 
-/** "7 days", "1 hour 30 minutes": exact, or empty where words would be longer than the number says. */
+/** "7 days", "1 hour 30 minutes". Falls back to the short form if more than two units are needed. */
 function spelled(ms) {
   const parts = [];
   let left = ms;
@@ -42,14 +42,14 @@ function spelled(ms) {
   return parts.length > 2 ? duration(ms) : parts.join(' ');
 }
 
-/** The biggest numbers stand for "never" and "no limit"; a unit would not make them any clearer. */
+/** Values above this mean "never" or "no limit". */
 const HUGE = 4e15;
 const UNITS = { ms: 1, seconds: 1e3, minutes: 6e4, hours: 36e5 };
 
-/** Whether a setting counts bytes, as its name tells. */
+/** Whether a config is measured in bytes, judging by its name. */
 const countsBytes = (name) => /bytes$|bytes\.per\.|buffer\.size$|receive\.size$|throttled\.rate$|_byte_rate$/.test(name);
 
-/** The value of a setting as people say it, "7 days" for 604800000 and for 7d; empty where the value itself says it. */
+/** A config value in human-readable form: "7 days" for 604800000 and for 7d. Empty if the config has no unit. */
 export function inWords(name, value) {
   if (value === null || value === undefined || value === '') return '';
   const factor = UNITS[name.split('.').at(-1)];
@@ -62,7 +62,7 @@ export function inWords(name, value) {
   return `${amount >= 1000 ? bytes(amount) : plural(amount, 'byte')}${/per\.second$|rate$/.test(name) ? '/s' : ''}`;
 }
 
-/** A number of bytes as it can be typed again: "5 MB" where that is exact. */
+/** A byte count as input text: "5 MB" if that is exact, otherwise the plain number. */
 export function typedSize(value) {
   for (const [name, size] of [['GB', 2 ** 30], ['MB', 2 ** 20], ['KB', 2 ** 10]]) {
     if (value >= size && value % size === 0) return `${value / size} ${name}`;

@@ -1,14 +1,14 @@
-// Requests to this node. A failure is an ApiError whose message is the sentence that the node has for a person.
+// Requests to the broker that serves the console. A failure is an ApiError with the broker's error message.
 
 import { askForLogin, SESSION } from './session.js';
 
 const PATIENCE_MS = 30_000;
 
-/** Whether this page was told something already: then its user was let in. */
+/** Whether a request of this page has succeeded, which means that the user had access. */
 let served = false;
 
 export class ApiError extends Error {
-  /** @param status of HTTP; 0 when the node was not reached */
+  /** @param status the HTTP status; 0 if the broker was unreachable */
   constructor(message, status, code, details) {
     super(message);
     this.status = status;
@@ -36,7 +36,7 @@ export const get = (target, query, signal) => request('GET', url(target, query),
 export const post = (target, body, query) => request('POST', url(target, query), body);
 export const patch = (target, body, query) => request('PATCH', url(target, query), body);
 export const put = (target, body, query) => request('PUT', url(target, query), body);
-/** Posts JSON of a media type of its own, such as those of records; as text, where numbers must keep their digits. */
+/** Posts JSON with a specific media type, such as that of records. Pass a string to preserve the precision of numbers. */
 export const postAs = (mediaType, target, body) => request('POST', target, body, undefined, mediaType);
 export const remove = (target, query) => request('DELETE', url(target, query));
 
@@ -54,19 +54,19 @@ async function request(method, target, body, signal, mediaType = 'application/js
     text = await response.text();
   } catch (failure) {
     if (signal?.aborted) throw failure;
-    const why = deadline.aborted ? `did not answer within ${PATIENCE_MS / 1000} s` : 'cannot be reached';
-    throw new ApiError(`The node ${why}. Is it running?`, 0, 0);
+    const why = deadline.aborted ? `did not respond within ${PATIENCE_MS / 1000} s` : 'is unreachable';
+    throw new ApiError(`The broker ${why}. Check that it is running.`, 0, 0);
   }
   let json;
   try {
     json = text ? JSON.parse(text) : null;
   } catch {
-    throw new ApiError(`The node answered ${response.status} with something that is no JSON.`, response.status, 0);
+    throw new ApiError(`The broker returned HTTP ${response.status} with a body that is not valid JSON.`, response.status, 0);
   }
   if (response.status === 401 && target !== SESSION) askForLogin(served);
   served ||= response.ok && target !== SESSION;
   if (!response.ok) {
-    throw new ApiError(json?.detail ?? json?.message ?? `The node answered ${response.status}.`, response.status, json?.error_code ?? 0, json);
+    throw new ApiError(json?.detail ?? json?.message ?? `The broker returned HTTP ${response.status}.`, response.status, json?.error_code ?? 0, json);
   }
   return json;
 }

@@ -1,32 +1,32 @@
-// Events of the audit trail, which have the fields of OCSF, in words.
+// Human-readable descriptions of audit log events, which use the OCSF schema.
 
-/** What people call the things that are done, by the name of the way: Kafka's API, or method and route. */
+/** Action descriptions, matched against the Kafka API name or the HTTP method and route. */
 const DEEDS = [
-  [/configs$|AlterConfigs$/i, 'changed settings of'],
+  [/configs$|AlterConfigs$/i, 'changed the configuration of'],
   [/quotas$/i, 'changed the quota of'],
-  [/empty$|DeleteRecords/, 'deleted records of'],
-  [/reassignments$/i, 'moved partitions'],
+  [/empty$|DeleteRecords/, 'deleted records from'],
+  [/reassignments$/i, 'reassigned partitions'],
   [/elections$|ElectLeaders/, 'elected leaders'],
-  [/reset$|OffsetCommit|AlterGroupOffsets/, 'set positions of'],
+  [/reset$|OffsetCommit|AlterGroupOffsets/, 'set the committed offsets of'],
   [/partitions$/i, 'added partitions to'],
-  [/drain$/, 'changed the draining of'],
+  [/drain$/, 'changed the drain state of'],
   [/mutes$/, 'muted or unmuted an alert'],
-  [/redrive$/, 'gave back dead letters of'],
-  [/discard$/, 'discarded dead letters of'],
+  [/redrive$/, 'redrove DLQ records from'],
+  [/discard$/, 'discarded DLQ records in'],
   [/abort$/, 'aborted a transaction of'],
-  [/send$/, 'sent on records of'],
+  [/send$/, 'forwarded records from'],
 ];
-const ACTIVITIES = { Create: 'created', Read: 'looked at', Update: 'changed', Delete: 'deleted', Start: 'started', Stop: 'stopped' };
+const ACTIVITIES = { Create: 'created', Read: 'read', Update: 'changed', Delete: 'deleted', Start: 'started', Stop: 'stopped' };
 const ACCOUNTS = { Create: 'created user', Delete: 'deleted user', 'Password Change': 'changed the password of' };
-const RIGHTS = { 'Assign Privileges': 'gave rights to', 'Revoke Privileges': 'took rights from' };
+const RIGHTS = { 'Assign Privileges': 'granted permissions to', 'Revoke Privileges': 'revoked permissions from' };
 const WAYS = /^(PATCH|POST|PUT|DELETE|GET) /;
 
 const who = (user) => (user ? (user.type === 'User' || !user.type ? user.name : `${user.type.toLowerCase()} ${user.name}`) : '');
 
-/** "user=ann, client-id=(default)" as "ann with every client id". */
-const quotaOwner = (name) => name.split(', ').map((part) => part.split('=')).map(([kind, of]) => (of === '(default)' ? `every ${kind.replace('-', ' ')}` : `${kind === 'user' ? '' : `${kind.replace('-', ' ')} `}${of}`)).join(' with ');
+/** "user=ann, client-id=(default)" as "ann with default client ID". */
+const quotaOwner = (name) => name.split(', ').map((part) => part.split('=')).map(([kind, of]) => (of === '(default)' ? `default ${kind.replace('-id', ' ID')}` : `${kind === 'user' ? '' : `${kind.replace('-id', ' ID')} `}${of}`)).join(' with ');
 
-/** Values by name, of "a=1, b unset"; commas may stand in values. */
+/** Parses "a=1, b unset" into values by name. Values can contain commas. */
 export function valuesOf(text = '') {
   const found = new Map();
   for (const part of text.split(/, (?=[\w.-]+(?:=| unset$| unset,| set$| set,))/)) {
@@ -54,7 +54,7 @@ export function eventOf(raw) {
     changes: [],
     detail: '',
   };
-  if (kind === 3002) return { ...event, did: activity === 'Logoff' ? 'logged out' : event.failed ? 'tried to log in' : 'logged in', detail: raw.auth_protocol ?? '' };
+  if (kind === 3002) return { ...event, did: activity === 'Logoff' ? 'signed out' : event.failed ? 'tried to authenticate' : 'authenticated', detail: raw.auth_protocol ?? '' };
   if (kind === 3001) return { ...event, did: ACCOUNTS[activity] ?? activity, on: who(raw.user), type: 'user' };
   if (kind === 3005) return { ...event, did: RIGHTS[activity] ?? activity, on: who(raw.user), type: 'user', detail: (raw.privileges ?? []).join(', ') };
   if (kind === 6002) return { ...event, who: `broker ${unmapped.node}`, did: ACTIVITIES[activity] ?? activity };
@@ -65,12 +65,12 @@ export function eventOf(raw) {
     ...event,
     did: known?.[1] ?? (ACTIVITIES[activity] ?? activity.toLowerCase()),
     ...(event.type === 'quota' && { on: quotaOwner(event.on) }),
-    // A way that says nothing of what it was about is better named than left out.
+    // If the event has no resource and no known action, show the API name or route.
     detail: changes.length ? '' : unmapped.detail ?? (event.on || known ? '' : api.replace(WAYS, '')),
     changes,
   };
 }
 
-/** Whom or what a search is about, as conditions over events. */
-export const KINDS = [['', 'Changes', 'value.unmapped.kind in ["management", "admin"]'], ['logins', 'Logins', 'value.unmapped.kind == "authenticate"'], ['refused', 'Refused and failed', 'value.status == "Failure"'], ['all', 'Everything', '']];
+/** Event categories and the principal filter, as search expressions. */
+export const KINDS = [['', 'Changes', 'value.unmapped.kind in ["management", "admin"]'], ['logins', 'Authentication', 'value.unmapped.kind == "authenticate"'], ['refused', 'Denied or failed', 'value.status == "Failure"'], ['all', 'All', '']];
 export const by = (name) => `(has(value.actor) ? value.actor.user.name : has(value.user) ? value.user.name : "") == ${JSON.stringify(name)}`;

@@ -1,6 +1,6 @@
-// The login of a user as Java clients have it in a file of properties.
+// A user's credentials as a properties file for Java clients.
 
-/** A file of properties knows only what ASCII has, and takes a backslash for itself. */
+/** Escapes backslashes and non-ASCII characters for a properties file. */
 const inProperties = (text) => text.replaceAll('\\', '\\\\').replace(/[^\x20-\x7e]/g, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`);
 
 const quoted = (text) => `"${text.replace(/[\\"]/g, '\\$&')}"`;

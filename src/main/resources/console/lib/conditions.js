@@ -1,16 +1,16 @@
-// What a line of a search is, text or an expression, and the conditions that expressions are made of.
+// Distinguishes search text from expressions, and splits expressions into conditions.
 
 const NAMES = 'key|value|key_text|value_text|headers|partition|offset|timestamp|size';
-/** A name that records have, with something done to it; or a function of expressions. */
+/** A record variable followed by an operator or a field access, or a call of has(). */
 const EXPRESSION = new RegExp(`(^|[^\\w."'])((${NAMES})\\s*(\\.\\s*[A-Za-z_]|\\[|[=!<>]=|[<>]|in\\b)|has\\s*\\()|\\bin\\s+(${NAMES})\\b`);
 
-/** Two things compared or joined, whatever they are: a name that is misspelt is told of, not looked for. */
+/** Any comparison or logical operator, so that a misspelled variable is reported instead of being searched for as text. */
 const COMPARISON = /[\w\])"']\s*(==|!=|>=|<=|&&|\|\|)\s*[\w"'(!-]/;
 
-/** Whether somebody who types this means an expression; whoever does not can say so. */
+/** Whether the input looks like an expression. The user can override the result. */
 export const isExpression = (text) => EXPRESSION.test(text) || COMPARISON.test(text);
 
-/** The parts of an expression that all have to hold: split at each && that is in no brackets and no string. */
+/** Splits an expression at each && that is outside brackets and strings. */
 export function conditions(filter = '') {
   const parts = [];
   let depth = 0;
@@ -38,5 +38,5 @@ export function conditions(filter = '') {
 
 const LOOSE = /\|\||\?/;
 
-/** One expression that wants all of these. */
+/** Joins conditions with &&. */
 export const allOf = (parts) => parts.filter(Boolean).map((part) => (parts.length > 1 && LOOSE.test(part) && !/^\(.*\)$/.test(part) ? `(${part})` : part)).join(' && ');

@@ -1,9 +1,9 @@
-// Server-Sent Events over fetch: unlike EventSource it can be given up cleanly, and a refusal comes with the sentence of the node.
+// Server-Sent Events over fetch. Unlike EventSource, it can be aborted cleanly and exposes the broker's error message.
 import { ApiError } from './api.js';
 
 /**
- * Calls `take({event, id, data})` for each event until the stream ends or `signal` is aborted; data is still text. Waits for what
- * `take` answers where that is a promise, and reads nothing meanwhile: the node waits, too.
+ * Calls `take({event, id, data})` for each event until the stream ends or `signal` is aborted. `data` is unparsed text. If `take` returns a
+ * promise, reading pauses until it resolves, which applies backpressure to the broker.
  */
 export async function readEvents(target, { method = 'GET', signal, lastId = '', take }) {
   let response;
@@ -11,11 +11,11 @@ export async function readEvents(target, { method = 'GET', signal, lastId = '', 
     response = await fetch(target, { method, headers: { Accept: 'text/event-stream', ...(lastId && { 'Last-Event-ID': lastId }) }, signal });
   } catch (failure) {
     if (signal?.aborted) throw failure;
-    throw new ApiError('The node cannot be reached. Is it running?', 0, 0);
+    throw new ApiError('The broker is unreachable. Check that it is running.', 0, 0);
   }
   if (!response.ok) {
     const problem = await response.json().catch(() => null);
-    throw new ApiError(problem?.detail ?? `The node answered ${response.status}.`, response.status, problem?.error_code ?? 0, problem);
+    throw new ApiError(problem?.detail ?? `The broker returned HTTP ${response.status}.`, response.status, problem?.error_code ?? 0, problem);
   }
   const reader = response.body.pipeThrough(new TextDecoderStream()).getReader();
   let rest = '';

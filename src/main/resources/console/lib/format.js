@@ -1,11 +1,11 @@
-// Numbers and times for people. What is not known is an en dash.
+// Formatting of numbers and times. A missing value is an en dash.
 import { wallTime } from './zone.js';
 
 const UNKNOWN = '–';
 const known = (value) => value !== null && value !== undefined && !Number.isNaN(value);
 const grouped = new Intl.NumberFormat('en', { maximumFractionDigits: 0 });
 
-/** Formats a value that is null when a node could not report it. One that is still loading stays a dash. */
+/** Formats a value that is null when a broker could not report it. One that is still loading stays a dash. */
 export const orUnknown = (format, value) => (value === null ? 'unknown' : format(value));
 
 /** "Broker 2", "Brokers 2, 3" */
@@ -68,7 +68,7 @@ const UNITS = [
 /** 3 d 4 h, 23 min: the largest unit, and the next one where there are fewer than ten */
 export function duration(ms) {
   if (!known(ms)) return UNKNOWN;
-  if (ms < 0) return 'for ever';
+  if (ms < 0) return 'forever';
   if (ms < 1000) return `${Math.round(ms)} ms`;
   if (ms < 10_000) return `${short(ms / 1000)} s`;
   const parts = [];

@@ -1,4 +1,4 @@
-// What brokers remember of their traffic, put together.
+// Caches and merges the traffic history of brokers.
 
 const SUMS = ['records_in', 'bytes_in', 'bytes_out', 'log_bytes'];
 const WORST = ['produce_p99_ms', 'fetch_p99_ms', 'flush_p99_ms'];
@@ -6,10 +6,10 @@ const WORST = ['produce_p99_ms', 'fetch_p99_ms', 'flush_p99_ms'];
 const HOUR_MS = 3_600_000;
 const KEPT_MS = { hour: HOUR_MS, day: 24 * HOUR_MS };
 
-/** By broker and range: what was answered last. A broker keeps its past in its memory, so it is gone with it. */
+/** The last response, by broker and range. A broker keeps its history in memory and loses it on restart. */
 const answered = new Map();
 
-/** What a broker says now, behind what it said before it was started anew. */
+/** Appends a broker's current history to the points that it reported before a restart. */
 export function remember(broker, range, now) {
   const key = `${broker} ${range}`;
   const before = answered.get(key);
@@ -22,15 +22,15 @@ export function remember(broker, range, now) {
   return all;
 }
 
-/** What this page heard of a broker that is away. */
+/** The cached history of a broker, for use while it is down. */
 export const recall = (broker, range) => answered.get(`${broker} ${range}`);
 
 /**
- * Columns of one or several brokers on one axis of time: rates are added up, latencies are those of the slowest. Brokers measure at
- * moments of their own, so each point goes to the step it falls in; a step in which a broker said nothing counts without it. The
- * newest one is left out until all have said something, or it would always look as if the load had just gone down.
+ * Merges the series of several brokers onto one time axis: rates are summed, and latencies are the maximum. Brokers sample at
+ * different times, so points are bucketed by interval, and a broker without a point in a bucket is omitted from it. The newest
+ * bucket is dropped until all brokers have reported, because it would otherwise look like a drop in load.
  *
- * @param speaking how many of them still say something
+ * @param speaking the number of brokers that are still reporting
  */
 export function merge(histories, speaking = histories.length) {
   if (histories.length === 1) return histories[0].series;

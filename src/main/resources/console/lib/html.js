@@ -1,4 +1,4 @@
-// Markup in JavaScript without a build step: a tagged template that makes Preact elements, with the syntax of JSX but for holes.
+// Markup in JavaScript without a build step: a tagged template that makes Preact elements, with JSX syntax and ${} holes.
 //
 //   html`<button class="primary" disabled=${busy} onClick=${go}>${label}</button>`
 //   html`<${Badge} tone="bad" ...${rest}>late<//>`
@@ -33,7 +33,7 @@ function build(node, values) {
   return h(tag, props, ...node.children.map((child) => build(child, values)));
 }
 
-/** Signs that turn the direction of what follows are written out: with them a value could read as another one. */
+/** Escapes bidirectional control characters, which could make a value look like a different one. */
 function shown(value) {
   return typeof value === 'string'
     ? value.replace(/[\u202a-\u202e\u2066-\u2069]/g, (sign) => `\\u${sign.charCodeAt(0).toString(16)}`)
@@ -91,7 +91,7 @@ function parse(source) {
     const quote = source[at];
     if (quote !== '"' && quote !== "'") return { name, parts: parts(bareValue()) };
     const end = source.indexOf(quote, at + 1);
-    if (end < 0) fail(`the value of ${name} does not end`);
+    if (end < 0) fail(`Unterminated value of attribute ${name}`);
     const raw = source.slice(at + 1, end);
     at = end + 1;
     return { name, parts: parts(raw) };
@@ -108,7 +108,7 @@ function parse(source) {
     open.at(-1).children.push(node);
     for (;;) {
       while (/\s/.test(source[at])) at++;
-      if (at >= source.length) fail('a tag does not end');
+      if (at >= source.length) fail('Unterminated tag');
       if (source.startsWith('/>', at)) {
         at += 2;
         return;
@@ -132,7 +132,7 @@ function parse(source) {
     } else if (source.startsWith('</', at)) {
       const closing = source.slice(at + 2, source.indexOf('>', at)).replaceAll('/', '').trim();
       const closed = open.pop();
-      if (!open.length || (closing && closing !== closed.tag)) fail(`</${closing}> closes nothing`);
+      if (!open.length || (closing && closing !== closed.tag)) fail(`</${closing}> has no matching opening tag`);
       at = source.indexOf('>', at) + 1;
     } else {
       at++;

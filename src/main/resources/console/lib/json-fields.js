@@ -1,10 +1,10 @@
-// Fields of JSON that is read as text, also of text that was cut: where each value stands, and how a filter names it.
+// Finds the fields in JSON text, which may be truncated, and their paths in filter syntax.
 
 const TOKEN = /\s+|("(?:[^"\\]|\\.)*")|(-?\d+(?:\.\d+)?(?:[eE][+-]?\d+)?)(?=[\s,\]}]|$)|(true|false|null)|([{}[\],:])/y;
 const PLAIN_NAME = /^[A-Za-z_][A-Za-z0-9_]*$/;
 const RESERVED = new Set(['in', 'as', 'break', 'const', 'continue', 'else', 'false', 'for', 'function', 'if', 'import', 'let', 'loop', 'null', 'package', 'namespace', 'return', 'true', 'var', 'void', 'while']);
 
-/** How a filter names what is at the end of a path: value.customer["first name"][0]. */
+/** A path in filter syntax: value.customer["first name"][0]. */
 export function pathText(root, path) {
   return path.reduce((text, part) => {
     if (typeof part === 'number') return `${text}[${part}]`;
@@ -12,24 +12,21 @@ export function pathText(root, path) {
   }, root);
 }
 
-/** A value of JSON as a filter writes it: whole numbers beyond 64 bits are fractions there. */
+/** A JSON value as a filter literal. Integers beyond 64 bits become doubles. */
 export function literal(raw) {
   if (raw.startsWith('"')) return JSON.stringify(JSON.parse(raw));
   if (!/^-?\d+$/.test(raw)) return raw;
   return BigInt.asIntN(64, BigInt(raw)) === BigInt(raw) ? raw : `${raw}.0`;
 }
 
-/** A filter that also wants a condition. */
+/** Adds a condition to a filter. */
 export function also(filter, condition) {
   if (!filter.trim()) return condition;
   if (filter.split(/\s*&&\s*/).includes(condition)) return filter;
   return `${/\|\||\?/.test(filter) ? `(${filter})` : filter} && ${condition}`;
 }
 
-/**
- * Calls `take(path, raw)` for each value that is neither an object nor an array, in the order of the text, until the text ends, be it
- * in the middle.
- */
+/** Calls `take(path, raw)` for each scalar value in document order, until the text ends, even if it is truncated. */
 export function eachValue(text, take) {
   const open = []; // Objects as {name}, arrays as {index}.
   const path = () => open.map((each) => each.index ?? each.name);
@@ -61,7 +58,7 @@ export function eachValue(text, take) {
   }
 }
 
-/** The fields that are in most of some texts of JSON, by what a filter calls them; those within arrays are left out. */
+/** The most frequent fields of some JSON texts, in filter syntax. Fields inside arrays are omitted. */
 export function commonFields(texts, root, most = 60) {
   const counts = new Map();
   for (const text of texts) {

@@ -1,11 +1,11 @@
-// JSON as text: laid out and coloured token by token, without ever becoming numbers, so that 64-bit integers keep each digit.
+// Formats and highlights JSON token by token. Numbers are never parsed, so 64-bit integers keep their precision.
 
 const TOKEN = /\s+|("(?:[^"\\]|\\.)*")(\s*:)?|(-?\d+(?:\.\d+)?(?:[eE][+-]?\d+)?)|(true|false|null)|([{}[\],])/y;
 const INDENT = '  ';
 
 /**
- * The text laid out over lines, as a list of [kind, text]: key, string, number, word, or '' for the rest. Null for what is no JSON,
- * such as a value that was cut.
+ * The indented text as a list of [kind, text], where kind is key, string, number, word, or '' for anything else. Null for invalid JSON, such as a
+ * truncated value.
  */
 export function layOut(text) {
   const pieces = [];
@@ -47,7 +47,7 @@ export function layOut(text) {
   return depth === 0 ? pieces : null;
 }
 
-/** Whether a text is JSON, and if not what is wrong. */
+/** The parse error of a JSON text; empty if it is valid. */
 export function jsonComplaint(text) {
   try {
     JSON.parse(text);

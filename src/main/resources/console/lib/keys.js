@@ -1,5 +1,4 @@
-// The keyboard. A key is one character, or `g` and a second one within a moment. No key does anything while somebody types into a
-// field or a dialog is open.
+// Keyboard shortcuts: one character, or `g` followed by a second one. They are disabled while a field has focus or a dialog is open.
 import { useEffect } from '../vendor/preact-hooks.js';
 
 const PAUSE_MS = 1_200;
@@ -7,7 +6,7 @@ const actions = new Map();
 let first = '';
 let forget = 0;
 
-/** Says what a key does while the component is there: useKey('/', 'Search', focusSearch). */
+/** Registers a shortcut while the component is mounted: useKey('/', 'Search', focusSearch). */
 export function useKey(key, label, action) {
   useEffect(() => {
     const entry = { key, label, action };
@@ -21,7 +20,7 @@ export function useKey(key, label, action) {
   });
 }
 
-/** All keys that do something now, for the help. */
+/** The active shortcuts, for the help dialog. */
 export const keysNow = () => [...actions.values()];
 
 const typing = (target) => target instanceof Element && target.closest('input, textarea, select, [contenteditable]') !== null;

@@ -1,6 +1,6 @@
-// What has changed between two texts, line by line.
+// A line-based diff of two texts.
 
-/** More lines than these are not compared one by one: the table would be too large. */
+/** Longer texts are not diffed, because the table would be too large. */
 const MOST = 4_000;
 
 /** The lines of `one` as [changed, line]: changed are those that `other` does not have in the same order. */
@@ -13,7 +13,7 @@ export function changedLines(one, other) {
   return one.map((line, index) => [index >= start && index < one.length - end && !kept.has(index - start), line]);
 }
 
-/** Indexes in `one` of a longest list of lines that both have in the same order. */
+/** The indexes in `one` of a longest common subsequence. */
 function common(one, other) {
   const kept = new Set();
   if (one.length > MOST || other.length > MOST) return kept;

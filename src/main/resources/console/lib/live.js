@@ -1,14 +1,14 @@
 // The live state of the cluster: one stream of Server-Sent Events for the whole page.
 //
-// The stream is closed while the tab is hidden, because browsers allow a site six connections for all its tabs together. When
-// nothing has come for a while the connection counts as lost, whatever the browser thinks of it, and is opened anew.
+// The stream is closed while the tab is hidden, because browsers allow six connections per site across all tabs. If no event arrives for a while,
+// the connection is treated as lost and reopened, whatever state the browser reports.
 import { get } from './api.js';
 import { Store, useStore } from './store.js';
 
 const SILENCE_MS = 7_000;
 const RETRY_MS = [500, 1_000, 2_000, 5_000];
 
-/** How often somebody who may not see the cluster tries again: rules may change. */
+/** Retry interval for a user who is not authorized to describe the cluster. ACLs can change. */
 const REFUSED_RETRY_MS = 30_000;
 
 /** connection: connecting | live | lost | refused. cluster: the latest event, null before the first. refusal: why there is none. */
@@ -50,7 +50,7 @@ function lost() {
   askWhy();
 }
 
-/** A stream does not tell why it failed; the same question without one does, or shows the login page. */
+/** EventSource does not expose why it failed. A plain request does, or redirects to the sign-in page. */
 async function askWhy() {
   try {
     await get('/admin/cluster');
@@ -72,14 +72,14 @@ function accept(cluster) {
 /** The latest state of the cluster, or a part of it. */
 export const useCluster = (select = (cluster) => cluster) => useStore(live, (state) => (state.cluster ? select(state.cluster) : undefined));
 
-/** Why this user does not see how the cluster is: an ApiError, or null. */
+/** The ApiError that denies this user access to the cluster state, or null. */
 export const useRefusal = () => useStore(live, (state) => state.refusal);
 
 export const useConnection = () => useStore(live, (state) => state.connection);
 
-/** What the node reports while it has no quorum; empty while it has one. */
+/** What the broker reports while it has no quorum; empty while it has one. */
 export const useNoQuorum = () => useStore(live, (state) => state.cluster?.quorum?.message ?? '');
 
-/** Why nothing can be changed on this node; empty when it can. */
+/** The reason why this broker rejects changes; empty if it accepts them. */
 export const useReadOnly = () =>
-  useStore(live, (state) => (state.cluster?.read_only ? 'This node is read-only over HTTP (http.read.only=true).' : ''));
+  useStore(live, (state) => (state.cluster?.read_only ? 'The HTTP API of this broker is read-only (http.read.only=true).' : ''));

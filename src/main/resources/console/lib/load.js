@@ -1,8 +1,8 @@
-// Loading what a page shows.
+// Hooks that load the data of a page.
 import { useCallback, useEffect, useRef, useState } from '../vendor/preact-hooks.js';
 import { useConnection } from './live.js';
 
-/** Asks again what failed while the node was away, as soon as it is back. */
+/** Retries a failed request as soon as the connection to the broker is restored. */
 function useReturn(failed, again) {
   const connection = useConnection();
   useEffect(() => {
@@ -11,10 +11,10 @@ function useReturn(failed, again) {
 }
 
 /**
- * What `ask(signal)` answers, asked again when `inputs` change, on `reload()`, and every `everyMs` while the tab is visible. The old
- * value stays until the new one is there; a question that is not wanted any more is taken back.
+ * Loads `ask(signal)`, and reloads it when `inputs` change, on `reload()`, and every `everyMs` while the tab is visible. The old
+ * value is kept until the new one arrives. A superseded request is aborted.
  *
- * @returns {{value, error, loading, reload}} error of the latest question, value of the latest one that was answered
+ * @returns {{value, error, loading, reload}} the error of the latest request, and the value of the latest successful one
  */
 export function useLoad(ask, inputs, { everyMs = 0 } = {}) {
   const [state, setState] = useState({ value: undefined, error: null, loading: true });
@@ -46,10 +46,10 @@ export function useLoad(ask, inputs, { everyMs = 0 } = {}) {
 }
 
 /**
- * A long list of which only the visible part is loaded, page by page. `ask(page, signal)` answers `{total, rows}`, and
+ * A long list of which only the visible part is loaded, page by page. `ask(page, signal)` returns `{total, rows}`, and
  * `unanswered` if brokers are missing from the list.
  *
- * @returns {{total, unanswered, rowAt, show, error, loading, reload}} rowAt(index) is undefined until loaded; show(from, to) says what is visible
+ * @returns {{total, unanswered, rowAt, show, error, loading, reload}} rowAt(index) is undefined until loaded; show(from, to) sets the visible range
  */
 export function usePages(ask, inputs, { pageSize = 100, everyMs = 0 } = {}) {
   const key = JSON.stringify(inputs);
@@ -82,7 +82,7 @@ export function usePages(ask, inputs, { pageSize = 100, everyMs = 0 } = {}) {
   };
 }
 
-/** The loaded pages of one list. Bounded: pages far from what is visible are let go. */
+/** The loaded pages of one list. Bounded: the least recently loaded page is evicted. */
 class PagedList {
   static #KEPT = 20;
   pages = new Map();
@@ -135,5 +135,5 @@ class PagedList {
   }
 }
 
-/** Rows that are all here, as a VirtualTable wants them. */
+/** Adapts an array of rows to a VirtualTable. */
 export const localPages = (rows) => ({ total: rows.length, rowAt: (index) => rows[index], show: () => {} });

@@ -1,7 +1,7 @@
-// One search for messages: a stream of matches and of how far the node has come.
+// One message search: a stream of matches and progress events.
 //
-// Memory is bounded: of a search through what is there the first KEPT matches stay and the others are only counted; of what is
-// followed the latest stay. What has come is shown once for each frame of the screen, however much that is.
+// Memory is bounded. A search of existing records keeps the first KEPT matches and only counts the rest; a live tail keeps the latest. The state is
+// updated at most once per animation frame.
 import { readEvents } from './events.js';
 import { path, url } from './api.js';
 import { Store } from './store.js';
@@ -13,13 +13,13 @@ const STARTING = 503;
 
 const EMPTY = { status: 'idle', matches: [], total: 0, progress: null, places: new Map(), error: null, limit: 0 };
 
-/** What a node counts from nothing with each connection of one search. */
+/** Counters that the broker restarts from zero on each connection of a search. */
 const COUNTED = ['records', 'bytes', 'elapsed_ms', 'failed', 'unreadable_batches'];
 
 const added = (before, progress) =>
   before ? { ...progress, ...Object.fromEntries(COUNTED.map((name) => [name, (before[name] ?? 0) + (progress[name] ?? 0)])) } : progress;
 
-/** Where a search is asked for; `query` has the parameters of the route. */
+/** The URL of a search; `query` has the parameters of the route. */
 export const searchUrl = (topic, query) => url(path`/topics/${topic}/search`, query);
 
 export class MessageSearch {
@@ -32,7 +32,7 @@ export class MessageSearch {
   #frame = 0;
   #before = null;
 
-  /** Begins anew. */
+  /** Starts a new search. */
   start(topic, query) {
     this.stop();
     this.#asked = { topic, query };
@@ -41,7 +41,7 @@ export class MessageSearch {
     this.#run();
   }
 
-  /** Goes on behind the last match, with so many more of them. */
+  /** Continues after the last match, for up to `count` more matches. */
   more(count) {
     if (!this.#asked || this.#abort) return;
     const limit = count ? this.state.value.total + count : '';
@@ -50,7 +50,7 @@ export class MessageSearch {
     this.#run();
   }
 
-  /** Gives up; what was found stays. */
+  /** Stops the search and keeps its matches. */
   stop() {
     if (!this.#abort) return;
     this.#abort.abort();
@@ -71,8 +71,7 @@ export class MessageSearch {
         if (this.#abort !== abort) return;
       } catch (error) {
         if (abort.signal.aborted) return;
-        // What was refused is not asked again; a connection that was cut goes on behind the last event. Whoever follows waits
-        // for a node that starts anew.
+        // A rejected request is not retried. A dropped connection resumes after the last event. A live tail waits for a restarting broker.
         const waits = query.follow && (!error.status || error.status === STARTING);
         if (!waits && (error.status || attempt >= RETRY_MS.length)) {
           this.#end(abort, 'failed', error);
@@ -109,7 +108,7 @@ export class MessageSearch {
     this.state.update((state) => ({ ...state, status, error }));
   }
 
-  /** Takes what has come into the state. */
+  /** Applies the received events to the state. */
   #show() {
     this.#frame = 0;
     const waiting = this.#waiting;

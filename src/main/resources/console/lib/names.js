@@ -1,11 +1,11 @@
-// Names that there are, for whoever types one or follows an old link.
+// Looks up existing names, for autocompletion and "Did you mean" suggestions.
 import { get } from './api.js';
 
 const MOST = 20;
-/** Fewer letters than these in common say nothing. */
+/** Shorter substrings are too unspecific to search for. */
 const LEAST_PART = 2;
 
-/** Where names of a kind are found: resource, and the names in its answer. */
+/** For each kind of name: the route, and how to extract the names from its response. */
 const LISTS = {
   users: ['/admin/users', ({ users }) => users.map(({ name }) => name)],
   topics: ['/admin/topics', ({ topics }) => topics.map(({ name }) => name)],
@@ -13,14 +13,14 @@ const LISTS = {
   subjects: ['/admin/subjects', ({ subjects }) => subjects.map(({ subject }) => subject)],
 };
 
-/** Names with a text in them, in capitals or not; only those that the user may know. */
+/** The names that contain a text, ignoring case. The broker returns only those that the user can describe. */
 export async function namesWith(list, search, signal) {
   if (!list) return [];
   const [target, names] = LISTS[list];
   return names(await get(target, { search, page_size: MOST }, signal));
 }
 
-/** How many letters have to be changed, added or left out to make one text of another. */
+/** The Levenshtein distance between two texts. */
 export function distance(from, to) {
   let row = Array.from({ length: to.length + 1 }, (_, column) => column);
   for (let line = 1; line <= from.length; line++) {
@@ -33,11 +33,11 @@ export function distance(from, to) {
   return row[to.length];
 }
 
-/** The name that was probably meant by one that there is not; null where none is near. */
+/** The existing name closest to an unknown one; null if none is close. */
 export async function nearestName(list, name, signal) {
   const typed = name.trim().toLowerCase();
   const half = Math.ceil(typed.length / 2);
-  // One slip is in one half of the name: the other half finds it.
+  // A single typo affects only one half of the name, so the other half still matches.
   const parts = [typed, typed.slice(0, half), typed.slice(half)].filter((part) => part.length >= LEAST_PART);
   const found = await Promise.all(parts.map((part) => namesWith(list, part, signal)));
   const most = Math.floor((typed.length + 1) / 4);

@@ -1,4 +1,4 @@
-// Where the other nodes serve the console, kept for the moment in which this one dies.
+// The console URLs of the other brokers, cached in case this broker fails.
 import { useEffect } from '../vendor/preact-hooks.js';
 import { get } from './api.js';
 import { live, useConnection } from './live.js';
@@ -11,7 +11,7 @@ const EVERYWHERE = ['', '0.0.0.0', '::', '[::]'];
 const isLocal = (host) => /^(localhost|127\.|\[?::1)/.test(host);
 const bracketed = (host) => (host.includes(':') && !host.startsWith('[') ? `[${host}]` : host);
 
-/** Addresses that this browser can reach, by what it knows itself: one for this machine alone helps nobody elsewhere. */
+/** The console URLs that this browser can reach. A loopback address is useless to a browser on another host. */
 export function reachable(consoles, brokers, here = location.hostname) {
   return consoles.flatMap(({ broker, scheme, host, port }) => {
     const advertised = brokers.find(({ id }) => id === broker)?.endpoints.find((each) => each.host)?.host;
@@ -40,11 +40,11 @@ async function ask() {
     known.set(reachable(consoles, live.value.cluster?.brokers ?? []));
     localStorage.setItem(KEY, JSON.stringify(known.value));
   } catch {
-    askedMs = 0; // Whoever may not see the cluster, or has no storage, goes without.
+    askedMs = 0; // Not authorized, or storage is unavailable: the list is optional.
   }
 }
 
-/** Consoles of other nodes that were there when this one was heard last: [{broker, url}]. */
+/** The consoles of the other brokers that were active at the last update: [{broker, url}]. */
 export function useOtherNodes() {
   const connection = useConnection();
   const all = useStore(known);

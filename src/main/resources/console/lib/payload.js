@@ -1,11 +1,11 @@
-// Keys and values as the node tells them, {format, size, text, cut}, and as somebody else wants to see them.
+// Converts keys and values from the broker's representation, {format, size, text, cut}, to display formats.
 
-export const FORMATS = [['auto', 'As detected'], ['json', 'JSON'], ['text', 'Text'], ['hex', 'Hex'], ['integer', 'Integer']];
+export const FORMATS = [['auto', 'Auto-detect'], ['json', 'JSON'], ['text', 'Text'], ['hex', 'Hex'], ['integer', 'Integer']];
 export const FORMAT_NAMES = { null: 'null', json: 'JSON', text: 'text', int32: '32-bit integer', int64: '64-bit integer', binary: 'binary' };
 
 const SCHEMA_TYPES = { AVRO: 'Avro', PROTOBUF: 'Protobuf', JSON: 'JSON Schema' };
 
-/** What a payload is: its format, or the schema that its bytes name. */
+/** Describes a payload by its format, or by the schema that it references. */
 export function described({ format, schema }) {
   if (!schema) return FORMAT_NAMES[format];
   const { type, name, id, guid } = schema;
@@ -16,7 +16,7 @@ const decoder = new TextDecoder();
 const encoder = new TextEncoder();
 const hex = (bytes) => Array.from(bytes, (each) => each.toString(16).padStart(2, '0')).join('');
 
-/** The bytes of a payload; of a cut one, those that are there. */
+/** The bytes of a payload. For a truncated payload, only the bytes that were received. */
 export function bytesOf({ format, text = '' }) {
   switch (format) {
     case 'json':
@@ -32,17 +32,17 @@ export function bytesOf({ format, text = '' }) {
   }
 }
 
-/** Bytes of pairs of hexadecimal digits; white space between them does not matter. */
+/** Parses pairs of hexadecimal digits, ignoring whitespace. */
 export function hexBytes(text) {
   const digits = text.replace(/\s+/g, '');
-  if (!/^([0-9a-f]{2})*$/i.test(digits)) throw new Error('These are not pairs of hexadecimal digits.');
+  if (!/^([0-9a-f]{2})*$/i.test(digits)) throw new Error('Enter pairs of hexadecimal digits.');
   return Uint8Array.from(digits.match(/../g) ?? [], (pair) => parseInt(pair, 16));
 }
 
 /** A big-endian integer in two's complement. */
 export function integerBytes(number, length) {
   const bits = length * 8;
-  if (BigInt.asIntN(bits, number) !== number) throw new Error(`This is no integer of ${bits} bits.`);
+  if (BigInt.asIntN(bits, number) !== number) throw new Error(`The value is out of range for a ${bits}-bit integer.`);
   const bytes = new Uint8Array(length);
   let rest = BigInt.asUintN(bits, number);
   for (let index = length - 1; index >= 0; index--) {
@@ -65,7 +65,7 @@ export function shown(payload, wanted) {
       return { kind: 'hex', text: hexLines(bytesOf(payload)) };
     case 'integer': {
       const bytes = bytesOf(payload);
-      if (payload.cut || (bytes.length !== 4 && bytes.length !== 8)) return { kind: 'text', text: 'Only 4 or 8 bytes are an integer.' };
+      if (payload.cut || (bytes.length !== 4 && bytes.length !== 8)) return { kind: 'text', text: 'Not an integer: the length must be 4 or 8 bytes.' };
       return { kind: 'integer', text: String(BigInt.asIntN(bytes.length * 8, BigInt(`0x${hex(bytes)}`))) };
     }
     default:
@@ -75,7 +75,7 @@ export function shown(payload, wanted) {
   }
 }
 
-/** 16 bytes a line: place, bytes, and what of them is text. */
+/** A hex dump with 16 bytes per line: position, bytes and printable characters. */
 function hexLines(bytes) {
   const lines = [];
   for (let at = 0; at < bytes.length; at += 16) {
@@ -94,10 +94,10 @@ export function preview({ format, text = '', size }) {
   return format === 'binary' ? `0x${text}` : text || `${size} bytes`;
 }
 
-/** What bytes of base64 text are. */
+/** Decodes base64 text. */
 export const fromBase64 = (text) => Uint8Array.from(atob(text), (each) => each.charCodeAt(0));
 
-/** What bytes are in base64, which is how they travel to the node. */
+/** Encodes bytes as base64, which is how they are sent to the broker. */
 export function base64(bytes) {
   let text = '';
   for (let at = 0; at < bytes.length; at += 0x8000) text += String.fromCharCode(...bytes.subarray(at, at + 0x8000));

@@ -1,14 +1,14 @@
-// What whoever is logged in may do. A page offers the rest greyed out, with the right that is missing.
+// The permissions of the signed-in user. Pages disable other actions and show the missing permission.
 import { useEffect } from '../vendor/preact-hooks.js';
 import { get } from './api.js';
-import { resourceName, verb } from './rules.js';
+import { resourceName } from './rules.js';
 import { Store, useStore } from './store.js';
 
-/** Rules may change while a page is open. */
+/** ACLs can change while a page is open. */
 const KEPT_MS = 30_000;
 const MOST = 200;
 
-/** By what was asked: {topic, group, transaction}. */
+/** Cached permissions by resource: {topic, group, transaction}. */
 const answers = new Map();
 
 function answer(of = {}) {
@@ -21,14 +21,14 @@ function answer(of = {}) {
   }
   if (Date.now() - known.askedMs > KEPT_MS) {
     known.askedMs = Date.now();
-    // Without an answer nothing is greyed out: the node refuses, and says why.
+    // Without a response, nothing is disabled. The broker still rejects the request and gives the reason.
     get('/admin/rights', of).then((rights) => known.store.set(rights), () => { known.askedMs = 0; });
   }
   return known.store;
 }
 
 /**
- * Why something is not offered; empty when it is. `needs` is {topic: 'DELETE', of: 'orders'}, {group: 'READ', of: 'billing'},
+ * The reason why an action is disabled; empty if it is allowed. `needs` is {topic: 'DELETE', of: 'orders'}, {group: 'READ', of: 'billing'},
  * {transaction: 'WRITE', of: 'payments'} or {cluster: 'ALTER'}, or nothing.
  */
 export function useLack(needs) {
@@ -40,14 +40,14 @@ export function useLack(needs) {
   const rights = useStore(store);
   if (!rights || !kind || (rights[kind]?.includes(operation) ?? true)) return '';
   const type = kind === 'transaction' ? 'TRANSACTIONAL_ID' : kind.toUpperCase();
-  return `You may not ${verb(operation)} ${resourceName({ resource_type: type, resource_name: of })}.`;
+  return `Requires ${operation} permission on ${resourceName({ resource_type: type, resource_name: of })}.`;
 }
 
-/** Whether pages about the whole cluster are worth a link; they are until the node says otherwise. */
+/** Whether to link to cluster-wide pages. True until the broker reports otherwise. */
 export const useSeesCluster = () => useStore(answer(), (rights) => rights?.cluster.includes('DESCRIBE') ?? true);
 
-/** Why no topic can be created; empty when at least one of some name can. */
-export const useNoCreation = () => useStore(answer(), (rights) => ((rights?.create_topics ?? true) ? '' : 'You may not create topics.'));
+/** The reason why the user cannot create topics; empty if at least one topic name is allowed. */
+export const useNoCreation = () => useStore(answer(), (rights) => ((rights?.create_topics ?? true) ? '' : 'Requires permission to create topics.'));
 
-/** Why no schema can be registered; empty when one can be for at least one topic. */
-export const useNoSchemas = () => useStore(answer(), (rights) => ((rights?.write_topics ?? true) ? '' : 'You may not write to any topic, so you may not register schemas.'));
+/** The reason why the user cannot register schemas; empty if that is allowed for at least one topic. */
+export const useNoSchemas = () => useStore(answer(), (rights) => ((rights?.write_topics ?? true) ? '' : 'Registering a schema requires WRITE permission on at least one topic.'));

@@ -1,4 +1,4 @@
-// Addresses. What a page shows is in its address, so that it can be kept, sent to somebody, and gone back to.
+// Routing. The state of a page is in its URL, so that it can be bookmarked, shared and restored from the browser history.
 import { html } from './html.js';
 import { Store, useStore } from './store.js';
 
@@ -7,13 +7,13 @@ export const place = new Store(here());
 
 addEventListener('popstate', () => place.set(here()));
 
-/** Goes to an address of the console; `replace` leaves no entry to go back to. */
+/** Navigates to a console URL. With `replace`, no history entry is added. */
 export function navigate(target, { replace = false } = {}) {
   history[replace ? 'replaceState' : 'pushState'](null, '', target);
   place.set(here());
 }
 
-/** A link that stays in the page, unless the browser is told otherwise by a modifier key. */
+/** A link that navigates without a page load, unless a modifier key is pressed. */
 export function Link({ href, children, ...rest }) {
   const follow = (event) => {
     if (event.button || event.metaKey || event.ctrlKey || event.shiftKey || event.altKey || rest.target) return;
@@ -23,7 +23,7 @@ export function Link({ href, children, ...rest }) {
   return html`<a href=${href} onClick=${follow} ...${rest}>${children}</a>`;
 }
 
-/** The query of the address as an object, and a function that changes some of its entries ('' or null removes one). */
+/** The query string as an object, and a function that changes some of its entries ('' or null removes one). */
 export function useQuery() {
   const search = useStore(place, (value) => value.search);
   return [Object.fromEntries(new URLSearchParams(search)), setQuery];
@@ -39,12 +39,12 @@ export function setQuery(changes, { replace = true } = {}) {
   navigate(location.pathname + (text ? `?${text}` : ''), { replace });
 }
 
-/** One of the parts of a page, as its address names it in capitals or not; the first where it names none that there is. */
+/** The tab that the URL names, ignoring case. Defaults to the first tab. */
 export const partOf = (asked, parts) => parts.find((part) => part === asked?.toLowerCase()) ?? parts[0];
 
 /**
- * The parameters of a path if it fits a pattern such as `/console/topics/:topic`, else null. Names of topics may hold what must be
- * encoded in an address, so each part is decoded by itself.
+ * The parameters of a path that matches a pattern such as `/console/topics/:topic`, otherwise null. Names can contain percent-encoded characters,
+ * so each segment is decoded separately.
  */
 export function match(pattern, pathname) {
   const wanted = pattern.split('/');

@@ -1,32 +1,15 @@
-// Access rules in words, and handfuls of them that belong together.
-
-const VERBS = {
-  ALL: 'do everything with',
-  READ: 'read',
-  WRITE: 'write to',
-  CREATE: 'create',
-  DELETE: 'delete',
-  ALTER: 'alter',
-  DESCRIBE: 'see',
-  CLUSTER_ACTION: 'act as a node of',
-  DESCRIBE_CONFIGS: 'see settings of',
-  ALTER_CONFIGS: 'change settings of',
-  IDEMPOTENT_WRITE: 'write idempotently to',
-  CREATE_TOKENS: 'create tokens for',
-  DESCRIBE_TOKENS: 'see tokens of',
-  TWO_PHASE_COMMIT: 'commit in two phases as',
-};
+// Human-readable descriptions of ACLs, and ACL templates.
 
 const KINDS = {
   TOPIC: 'topic',
   GROUP: 'group',
   CLUSTER: 'cluster',
-  TRANSACTIONAL_ID: 'transactional id',
+  TRANSACTIONAL_ID: 'transactional ID',
   DELEGATION_TOKEN: 'delegation token',
   USER: 'user',
 };
 
-/** The operations that there are for each kind of resource, in the order of how often they are wanted. */
+/** The operations of each resource type, most common first. */
 export const OPERATIONS = {
   TOPIC: ['READ', 'WRITE', 'CREATE', 'DELETE', 'ALTER', 'DESCRIBE', 'DESCRIBE_CONFIGS', 'ALTER_CONFIGS', 'ALL'],
   GROUP: ['READ', 'DELETE', 'DESCRIBE', 'DESCRIBE_CONFIGS', 'ALTER_CONFIGS', 'ALL'],
@@ -36,40 +19,37 @@ export const OPERATIONS = {
   USER: ['CREATE_TOKENS', 'DESCRIBE_TOKENS', 'ALL'],
 };
 
-export const verb = (operation) => VERBS[operation] ?? operation.toLowerCase().replaceAll('_', ' ');
 export const kindName = (type) => KINDS[type] ?? type.toLowerCase().replaceAll('_', ' ');
 export const KIND_OPTIONS = Object.entries(KINDS);
 
-/** "ann", "everybody", "role analyst" */
+/** "ann", "all users", "role analyst" */
 export function whoName(principal) {
-  if (principal === 'User:*') return 'everybody';
+  if (principal === 'User:*') return 'all users';
   const [type, ...rest] = principal.split(':');
   const name = rest.join(':');
   return type === 'User' ? name : `${type.toLowerCase()} ${name}`;
 }
 
-/** What a field shows of a principal: users by their names, unless that could be taken for something else. */
+/** A principal as input text. The User: prefix is omitted unless that would be ambiguous. */
 export const whoField = (principal) => (principal.startsWith('User:') && !principal.slice(5).includes(':') ? principal.slice(5) : principal);
 
-/** "topic orders", "topics that begin with orders-", "every topic" */
+/** "topic orders", "topics with prefix orders-", "all topics" */
 export function resourceName({ resource_type: type, resource_name: name, pattern_type: pattern }) {
   if (type === 'CLUSTER') return 'the cluster';
-  if (pattern === 'PREFIXED') return `${kindName(type)}s that begin with ${name}`;
-  return name === '*' ? `every ${kindName(type)}` : `${kindName(type)} ${name}`;
+  if (pattern === 'PREFIXED') return `${kindName(type)}s with prefix ${name}`;
+  return name === '*' ? `all ${kindName(type)}s` : `${kindName(type)} ${name}`;
 }
 
-/** "ann may read topic orders from 10.0.0.0/8" */
+/** "Allow READ on topic orders for ann from 10.0.0.0/8" */
 export function sentence(rule) {
   const from = rule.host === '*' ? '' : ` from ${rule.host}`;
-  const allows = rule.permission === 'ALLOW';
-  const who = rule.principal === 'User:*' && !allows ? 'nobody may' : `${whoName(rule.principal)} ${allows ? 'may' : 'may not'}`;
-  return `${who} ${verb(rule.operation)} ${resourceName(rule)}${from}`;
+  return `${rule.permission === 'ALLOW' ? 'Allow' : 'Deny'} ${rule.operation} on ${resourceName(rule)} for ${whoName(rule.principal)}${from}`;
 }
 
 /** "a", "a and b", "a, b and c" */
 export const listed = (words, last = 'and') => (words.length < 2 ? words.join('') : `${words.slice(0, -1).join(', ')} ${last} ${words.at(-1)}`);
 
-/** A resource by a name as people write it: a star at its end means all names that begin so. */
+/** A resource pattern from a name. A trailing asterisk makes it a prefix. */
 export function named(type, text) {
   const name = text.trim();
   return name.length > 1 && name.endsWith('*')
@@ -82,33 +62,33 @@ const onCluster = (...operations) => operations.map((operation) => ({ resource_t
 const names = (text) => text.split(',').map((name) => name.trim()).filter(Boolean);
 const onEach = (type, text, ...operations) => names(text).flatMap((name) => on(type, name, ...operations));
 
-const TOPIC = { name: 'topic', label: 'Topic', list: 'topics', hint: 'Such as orders, or orders-* for all that begin so; several with commas.' };
-const GROUP = { name: 'group', label: 'Group', list: 'groups', hint: 'The group.id of the consumers, or billing-* for all that begin so.' };
+const TOPIC = { name: 'topic', label: 'Topic', list: 'topics', hint: 'A name such as orders, or a prefix such as orders-*. Separate multiple topics with commas.' };
+const GROUP = { name: 'group', label: 'Group', list: 'groups', hint: 'The group.id of the consumers, or a prefix such as billing-*.' };
 
 /**
- * Rules that belong together. Fields are texts; `optional` ones may be empty, and one with a `check` is a switch ('yes' or '').
- * `rules(values)` tells them without whom they are for.
+ * ACL templates. Field values are strings. An `optional` field can be empty, and a field with `check` is a checkbox ('yes' or ''). `rules(values)`
+ * returns the ACLs without a principal.
  */
 export const RECIPES = [
   {
     name: 'consumer',
-    label: 'Read a topic, with a consumer group',
+    label: 'Consume from a topic with a consumer group',
     fields: [TOPIC, GROUP],
     rules: ({ topic, group }) => [...onEach('TOPIC', topic, 'READ'), ...on('GROUP', group, 'READ')],
   },
   {
     name: 'masked',
-    label: 'Look at messages, but not at their hidden fields',
-    fields: [{ ...TOPIC, hint: 'Which fields a topic hides is its setting masked.fields. Kafka clients get nothing by this.' }],
+    label: 'View messages with sensitive fields masked',
+    fields: [{ ...TOPIC, hint: 'The topic config masked.fields lists the masked fields. This does not allow Kafka clients to consume.' }],
     rules: ({ topic }) => names(topic).flatMap((name) => [...on('TOPIC', name, 'DESCRIBE'), ...on('TOPIC', `masked:${name}`, 'READ')]),
   },
   {
     name: 'producer',
-    label: 'Write to a topic',
+    label: 'Produce to a topic',
     fields: [
       TOPIC,
-      { name: 'transactions', label: 'Transactional id', optional: true, hint: 'Only for producers with transactions.' },
-      { name: 'create', check: 'May create the topic' },
+      { name: 'transactions', label: 'Transactional ID', optional: true, hint: 'Only for transactional producers.' },
+      { name: 'create', check: 'Allow creating the topic' },
     ],
     rules: ({ topic, transactions, create }) => [
       ...onEach('TOPIC', topic, 'WRITE', ...(create ? ['CREATE'] : [])),
@@ -119,9 +99,9 @@ export const RECIPES = [
     name: 'streams',
     label: 'Run a Kafka Streams application',
     fields: [
-      { name: 'application', label: 'Application id', hint: 'Its own topics, group and transactions begin with it.' },
-      { name: 'inputs', label: 'Topics to read', list: 'topics', hint: 'Several with commas.' },
-      { name: 'outputs', label: 'Topics to write', list: 'topics', optional: true, hint: 'Several with commas.' },
+      { name: 'application', label: 'Application ID', hint: 'The prefix of its internal topics and transactional IDs, and its group ID.' },
+      { name: 'inputs', label: 'Input topics', list: 'topics', hint: 'Separate multiple topics with commas.' },
+      { name: 'outputs', label: 'Output topics', list: 'topics', optional: true, hint: 'Separate multiple topics with commas.' },
     ],
     rules: ({ application, inputs, outputs }) => [
       ...onEach('TOPIC', inputs, 'READ'),
@@ -133,17 +113,17 @@ export const RECIPES = [
   },
   {
     name: 'topics',
-    label: 'Look after topics that begin alike',
+    label: 'Manage topics with a prefix',
     fields: [
-      { name: 'prefix', label: 'Topics begin with', hint: 'Such as orders-' },
-      { name: 'records', check: 'May read and write their records' },
+      { name: 'prefix', label: 'Topic prefix', hint: 'For example, orders-' },
+      { name: 'records', check: 'Allow producing and consuming' },
     ],
     rules: ({ prefix, records }) => on('TOPIC', `${prefix.trim()}*`,
       ...(records ? ['ALL'] : ['CREATE', 'DELETE', 'ALTER', 'ALTER_CONFIGS'])),
   },
   {
     name: 'watcher',
-    label: 'See everything, but records',
+    label: 'Describe all resources, without access to records',
     fields: [],
     rules: () => [
       ...onCluster('DESCRIBE', 'DESCRIBE_CONFIGS'),
@@ -154,7 +134,7 @@ export const RECIPES = [
   },
   {
     name: 'administrator',
-    label: 'Do everything',
+    label: 'Full access',
     fields: [],
     rules: () => [...onCluster('ALL'), ...['TOPIC', 'GROUP', 'TRANSACTIONAL_ID'].flatMap((type) => on(type, '*', 'ALL'))],
   },

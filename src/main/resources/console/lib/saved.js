@@ -1,4 +1,4 @@
-// Searches that somebody keeps under a name, in this browser, for each topic.
+// Named searches for each topic, saved in the browser.
 import { Store } from './store.js';
 
 const key = (topic) => `millrace.searches.${topic}`;
@@ -14,7 +14,7 @@ function read(topic) {
   }
 }
 
-/** A store of [{name, search}], search being the query of an address. */
+/** A store of [{name, search}], search being a URL query string. */
 export function savedSearches(topic) {
   if (!lists.has(topic)) lists.set(topic, new Store(read(topic)));
   return lists.get(topic);
@@ -24,7 +24,7 @@ function write(topic, searches) {
   try {
     localStorage.setItem(key(topic), JSON.stringify(searches));
   } catch {
-    // No storage: they last as long as the page.
+    // Storage is unavailable, so the searches last until the page is closed.
   }
   savedSearches(topic).set(searches);
 }

@@ -1,19 +1,19 @@
-// Who is logged in with this browser. The cookie that says so is for the node alone: scripts cannot read it.
+// The browser's session. Its cookie is HttpOnly, so scripts cannot read it.
 
-/** Where people log in. */
+/** The sign-in page. */
 export const LOGIN = '/console/login';
-/** From where people are sent to the issuer that vouches for them, and back. */
+/** Redirects to the identity provider for single sign-on. */
 export const ISSUER = '/console/login/issuer';
-/** Resource of the login: GET tells whose it is, POST begins one, DELETE ends it. */
+/** The session resource: GET returns its user, POST signs in, DELETE signs out. */
 export const SESSION = '/console/session';
 
-/** Goes to the login page, and from there back to where one is. `ended`: whether there was a login until now. */
+/** Redirects to the sign-in page, which returns to the current page. `ended`: whether a session has just ended. */
 export function askForLogin(ended) {
   if (location.pathname === LOGIN) return;
   location.replace(`${LOGIN}?to=${encodeURIComponent(location.pathname + location.search)}${ended ? '&problem=ended' : ''}`);
 }
 
-/** Where somebody wanted to go who was sent to the login page; never to another site. */
+/** The page to return to after sign-in. Never another origin. */
 export function wanted() {
   const to = new URLSearchParams(location.search).get('to') ?? '/';
   const target = new URL(to, location.origin);

@@ -1,4 +1,4 @@
-// A value that components can watch.
+// An observable value for components.
 import { useEffect, useRef, useState } from '../vendor/preact-hooks.js';
 
 export class Store {
@@ -23,21 +23,21 @@ export class Store {
     this.set(change(this.#value));
   }
 
-  /** Calls back at each change; answers the function that ends it. */
+  /** Calls `watcher` on each change. Returns a function that unsubscribes. */
   watch(watcher) {
     this.#watchers.add(watcher);
     return () => this.#watchers.delete(watcher);
   }
 }
 
-/** What `select` makes of a store's value; the component is drawn again only when that changes. */
+/** The result of `select` on a store's value. The component re-renders only when that result changes. */
 export function useStore(store, select = (value) => value) {
   const [, redraw] = useState(0);
   const drawn = useRef(null);
   drawn.current = { select, selected: select(store.value) };
   useEffect(() => {
     const look = (value) => drawn.current.select(value) !== drawn.current.selected && redraw((count) => count + 1);
-    look(store.value); // It may have changed between the drawing and now.
+    look(store.value); // The value may have changed since the render.
     return store.watch(look);
   }, [store]);
   return drawn.current.selected;

@@ -1,4 +1,4 @@
-// Light, dark, or as the system has it. The choice is kept by the browser; lib/first-paint.js applies it before the page is painted.
+// The light, dark or system theme. The browser stores the choice, and lib/first-paint.js applies it before the first paint.
 import { Store } from './store.js';
 
 const KEY = 'millrace.theme';
@@ -7,7 +7,7 @@ const CHOICES = ['system', 'light', 'dark'];
 const root = document.documentElement;
 export const theme = new Store(root.dataset.theme ?? 'system');
 
-/** Goes up by one whenever colours may have changed; charts draw into a canvas and must be told. */
+/** Incremented whenever colors may have changed, so that charts redraw their canvas. */
 export const colours = new Store(0);
 const changed = () => colours.update((count) => count + 1);
 matchMedia('(prefers-color-scheme: dark)').addEventListener('change', changed);
@@ -19,7 +19,7 @@ export function nextTheme() {
   try {
     localStorage.setItem(KEY, next);
   } catch {
-    // No storage: the choice lasts as long as the page.
+    // Storage is unavailable, so the choice lasts until the page is closed.
   }
   theme.set(next);
   changed();
@@ -27,7 +27,7 @@ export function nextTheme() {
 
 const probe = document.createElement('span');
 
-/** The colour that a custom property has in the theme of the moment. */
+/** The color of a CSS custom property in the current theme. */
 export function colour(name) {
   if (!probe.isConnected) document.body.append(probe);
   probe.hidden = true;

@@ -1,5 +1,4 @@
-// Keys, values and headers as they are typed: {kind, text}, and the bytes that this stands for. What was read and nobody has changed
-// stays the bytes that it was.
+// Converts keys, values and headers between form input, {kind, text}, and bytes. An unedited payload keeps its exact bytes.
 import { jsonComplaint } from './json-text.js';
 import { base64, bytesOf, hexBytes, integerBytes } from './payload.js';
 
@@ -7,10 +6,10 @@ const encoder = new TextEncoder();
 
 export const KINDS = [['text', 'Text'], ['json', 'JSON'], ['hex', 'Hex'], ['int64', '64-bit integer'], ['int32', '32-bit integer']];
 
-/** The JSON that the node turns into bytes, by the latest schema of the topic. */
-export const BY_SCHEMA = ['schema', 'By its schema'];
+/** JSON that the broker serializes with the topic's latest schema. */
+export const BY_SCHEMA = ['schema', 'Topic schema'];
 
-/** The bytes in base64, null for none; throws an Error that says what is wrong. */
+/** The bytes in base64, or null for a null payload. Throws an Error if the input is invalid. */
 export function encoded({ kind, text, crlf = false }) {
   switch (kind) {
     case 'null':
@@ -19,12 +18,12 @@ export function encoded({ kind, text, crlf = false }) {
       return base64(hexBytes(text));
     case 'int32':
     case 'int64':
-      if (!/^\s*-?\d+\s*$/.test(text)) throw new Error('This is no whole number.');
+      if (!/^\s*-?\d+\s*$/.test(text)) throw new Error('Enter an integer.');
       return base64(integerBytes(BigInt(text.trim()), kind === 'int32' ? 4 : 8));
     case 'schema':
     case 'json': {
       const complaint = jsonComplaint(text);
-      if (complaint) throw new Error(`This is no JSON: ${complaint}`);
+      if (complaint) throw new Error(`Invalid JSON: ${complaint}`);
       return base64(encoder.encode(crlf ? text.replaceAll('\n', '\r\n') : text));
     }
     default:
@@ -32,7 +31,7 @@ export function encoded({ kind, text, crlf = false }) {
   }
 }
 
-/** What is wrong with what was typed; empty when nothing is. */
+/** The validation error of an input; empty if it is valid. */
 export function complaint(typed) {
   try {
     encoded(typed);
@@ -44,23 +43,23 @@ export function complaint(typed) {
 
 export const isBySchema = ({ key, value }) => key.kind === 'schema' || value.kind === 'schema';
 
-/** What of a record cannot stand beside a part that is written by a schema: the node takes both in one form. */
+/** Validation errors for a record in which only the key or the value uses a schema. The broker accepts one format per request. */
 export function besideSchema({ key, value }, keysHaveOne) {
   if (!isBySchema({ key, value })) return {};
-  if (!['schema', 'null'].includes(value.kind)) return { value: 'Beside a key by its schema, the value has one, too.' };
-  if (key.kind === 'text' && keysHaveOne) return { key: 'The keys of this topic have a schema, too.' };
-  return ['schema', 'null', 'text'].includes(key.kind) ? {} : { key: 'Beside a value by its schema, the key is a text.' };
+  if (!['schema', 'null'].includes(value.kind)) return { value: 'If the key uses a schema, the value must also use one.' };
+  if (key.kind === 'text' && keysHaveOne) return { key: 'This topic has a key schema, so the key must use it.' };
+  return ['schema', 'null', 'text'].includes(key.kind) ? {} : { key: 'If the value uses a schema, the key must be text or use a schema.' };
 }
 
-/** The body that writes a record by schemas. What was typed stays text, so that numbers keep their digits. */
+/** The request body that produces a record with schemas. The input is not parsed, so numbers keep their precision. */
 export function bodyBySchema({ key, value, ...rest }) {
   const json = ({ kind, text }) => (kind === 'schema' ? text : JSON.stringify(kind === 'null' ? null : text));
   return `{"records":[{"key":${json(key)},"value":${json(value)},${JSON.stringify(rest).slice(1)}]}`;
 }
 
 /**
- * A payload that was read, as it is typed in. Fields of forms know one kind of line end: texts with the other one keep it by `crlf`, and
- * those with both, or with any in a field of one line, are shown in hex.
+ * Converts a payload to form input. Form fields normalize line endings, so `crlf` marks text that uses CRLF. Text with mixed line endings, or with
+ * any line break in a single-line field, is shown as hex.
  */
 export function typed(payload, otherwise, lines = true) {
   if (!payload) return { kind: otherwise, text: '' };

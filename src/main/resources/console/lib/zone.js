@@ -1,4 +1,4 @@
-// The time zone in which times are shown and typed: that of the browser, or any other one. The choice is kept by the browser.
+// The time zone for displaying and entering times. It defaults to the browser's zone, and the browser stores the choice.
 import { Store } from './store.js';
 
 const KEY = 'millrace.zone';
@@ -25,7 +25,7 @@ export function chooseZone(name) {
     if (next) localStorage.setItem(KEY, next);
     else localStorage.removeItem(KEY);
   } catch {
-    // No storage: the choice lasts as long as the page.
+    // Storage is unavailable, so the choice lasts until the page is closed.
   }
   zone.set(next);
 }
@@ -40,7 +40,7 @@ function formatter(name) {
   return made;
 }
 
-/** What clocks in the chosen zone show: {date: '2026-01-31', clock: '14:03:05', ms: '123'}. */
+/** The wall-clock time in the selected zone: {date: '2026-01-31', clock: '14:03:05', ms: '123'}. */
 export function wallTime(ms) {
   const parts = {};
   for (const { type, value } of formatter(zoneName()).formatToParts(ms)) parts[type] = value;
@@ -48,17 +48,17 @@ export function wallTime(ms) {
   return { date: `${parts.year.padStart(4, '0')}-${parts.month}-${parts.day}`, clock: `${parts.hour}:${parts.minute}:${parts.second}`, ms: fraction };
 }
 
-/** A moment as a field of dates has it. */
+/** A timestamp as the value of a datetime-local input. */
 export function toField(ms) {
   const { date, clock, ms: fraction } = wallTime(ms);
   return `${date}T${clock}.${fraction}`;
 }
 
-/** The moment that a field of dates names in the chosen zone; NaN while it is not complete. */
+/** The timestamp of a datetime-local value in the selected zone; NaN if the value is incomplete. */
 export function fromField(text) {
   const asUtc = Date.parse(`${text}Z`);
   if (Number.isNaN(asUtc)) return NaN;
-  // The zone's distance from UTC is asked for twice: the first answer may be from the other side of a change of clocks.
+  // The UTC offset is computed twice, because the first result can be from the other side of a daylight saving change.
   const distance = (ms) => Date.parse(`${toField(ms)}Z`) - ms;
   const first = asUtc - distance(asUtc);
   return asUtc - distance(first);

@@ -1,7 +1,7 @@
-// Rules as sentences, and what a change of them takes from whom.
+// Lists of ACLs, and the permissions that a change would remove.
 import { html } from '../lib/html.js';
 import { count, plural } from '../lib/format.js';
-import { listed, resourceName, sentence, verb, whoName } from '../lib/rules.js';
+import { listed, resourceName, sentence, whoName } from '../lib/rules.js';
 import { Icon } from '../components/Icon.js';
 
 const SHOWN = 12;
@@ -13,24 +13,24 @@ export const RuleList = ({ rules, total = rules.length }) => html`<ul class="sen
 
 const warning = (text) => html`<p class="loss"><${Icon} name="warning" /><span>${text}</span></p>`;
 
-/** Whether a change needs more than a click. */
+/** Whether a change requires typed confirmation. */
 export const isGrave = ({ effects }) => effects.locks_you_out || effects.nobody_left;
 
 export function Effects({ effects }) {
-  const { losses, people, complete, locks_you_out: lockedOut, nobody_left: nobody } = effects;
+  const { losses, people, complete, locks_you_out: lockedOut, nobody_left: noAdminLeft } = effects;
   return html`
-    ${lockedOut && warning('You could change neither users nor rules any more, and could not take this back.')}
-    ${nobody && warning(html`Nobody would be left who may make users and rules. Only <code>super.users</code> and a restart of the nodes would help then.`)}
-    ${losses.length > 0 && html`<h3>${plural(people, 'user')} would lose something</h3>
+    ${lockedOut && warning('You will no longer be able to manage users or ACLs, and you cannot undo this change.')}
+    ${noAdminLeft && warning(html`No user will be able to manage users or ACLs. To recover, you would have to set <code>super.users</code> and restart the brokers.`)}
+    ${losses.length > 0 && html`<h3>${plural(people, 'user')} will lose permissions</h3>
       <ul class="sentences">${losses.slice(0, SHOWN).map((loss) => html`<li key=${loss.principal + resourceName(loss)}>
-        ${whoName(loss.principal)} could no longer ${listed(loss.operations.map(verb), 'or')} ${resourceName(loss)}</li>`)}${more(losses.length)}</ul>`}
-    ${!complete && html`<p class="quiet">There are too many users and rules to look at them all: there may be more.</p>`}`;
+        ${whoName(loss.principal)} will lose ${listed(loss.operations)} on ${resourceName(loss)}</li>`)}${more(losses.length)}</ul>`}
+    ${!complete && html`<p class="quiet">There are too many users and ACLs to check them all, so more users may be affected.</p>`}`;
 }
 
-/** What a plan for new rules says. */
+/** The plan for creating ACLs. */
 export const Additions = ({ plan }) => html`
   ${plan.added.length > 0
-    ? html`<h3>${plural(plan.added.length, 'new rule')}</h3><${RuleList} rules=${plan.added} />`
-    : html`<p>Existing rules already allow all of this.</p>`}
-  ${plan.existing.length > 0 && plan.added.length > 0 && html`<p class="quiet">${plural(plan.existing.length, 'rule')} of it ${plan.existing.length === 1 ? 'is' : 'are'} there already.</p>`}
+    ? html`<h3>${plural(plan.added.length, 'new ACL')}</h3><${RuleList} rules=${plan.added} />`
+    : html`<p>All of these ACLs already exist.</p>`}
+  ${plan.existing.length > 0 && plan.added.length > 0 && html`<p class="quiet">${plural(plan.existing.length, 'ACL')} already ${plan.existing.length === 1 ? 'exists' : 'exist'}.</p>`}
   <${Effects} effects=${plan.effects} />`;

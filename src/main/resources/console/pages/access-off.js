@@ -3,10 +3,10 @@ import { Empty } from '../components/states.js';
 
 const NO_ACCESS_CONTROL = 40906;
 
-/** Whether a question failed because the node controls no access. */
+/** Whether a request failed because the broker has no authorizer. */
 export const isOff = (error) => error?.code === NO_ACCESS_CONTROL;
 
-/** What such a node needs first. */
-export const NotControlled = () => html`<${Empty} title="Everybody may do everything here">
-  Rules and roles hold once access is controlled. On every node, name who may make the first rule, switch it on, and start the node again:<br />
+/** Explains how to enable authorization. */
+export const NotControlled = () => html`<${Empty} title="Authorization is disabled">
+  All operations are allowed. To enforce ACLs and roles, configure a super user and the authorizer on every broker, and restart the brokers:<br />
   <code>super.users=User:NAME</code><br /><code>authorizer.class.name=org.apache.kafka.metadata.<wbr />authorizer.StandardAuthorizer</code><//>`;

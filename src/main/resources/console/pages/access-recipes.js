@@ -8,7 +8,7 @@ import { PlanDialog } from '../components/PlanDialog.js';
 import { SuggestField } from '../components/SuggestField.js';
 import { Additions, isGrave } from './access-effects.js';
 
-/** Gives somebody all the rights that a job needs. */
+/** Creates the ACLs of a template for a principal. */
 export function RecipeDialog({ who = '', onDone, onClose }) {
   const [name, setName] = useState(whoField(who));
   const [chosen, setChosen] = useState(RECIPES[0].name);
@@ -19,12 +19,12 @@ export function RecipeDialog({ who = '', onDone, onClose }) {
   const texts = Object.fromEntries(recipe.fields.map((field) => [field.name, value(field)]));
   const acls = ready ? recipe.rules(texts).map((rule) => ({ ...rule, principal: name.trim() })) : [];
   const change = (field) => (text) => setValues((before) => ({ ...before, [field.name]: text }));
-  return html`<${PlanDialog} title=${who ? `Rights for ${whoName(who)}` : 'Give rights'} action="Give rights" inputs=${acls} ready=${ready}
+  return html`<${PlanDialog} title=${who ? `Grant permissions to ${whoName(who)}` : 'Grant permissions'} action="Grant permissions" inputs=${acls} ready=${ready}
       run=${(dryRun) => post('/admin/acls', { acls }, { dry_run: dryRun })} worth=${(plan) => plan.added.length > 0}
-      done=${(result) => `${plural(result.added.length, 'rule')} made.`} onDone=${onDone} onClose=${onClose}
+      done=${(result) => `${plural(result.added.length, 'ACL')} created.`} onDone=${onDone} onClose=${onClose}
       confirm=${(plan) => (isGrave(plan) ? 'lock out' : '')} plan=${(plan) => html`<${Additions} plan=${plan} />`}>
-    ${!who && html`<${SuggestField} list="users" label="Who" name="who" value=${name} onInput=${setName} autofocus required hint="Name of a user, or Role:analyst, Group:ops." />`}
-    <${Field} label="Is to" kind="select" name="recipe" options=${RECIPES.map((each) => [each.name, each.label])} value=${chosen} onInput=${setChosen} autofocus=${Boolean(who)} />
+    ${!who && html`<${SuggestField} list="users" label="Principal" name="who" value=${name} onInput=${setName} autofocus required hint="A username, or a principal such as Role:analyst or Group:ops." />`}
+    <${Field} label="Template" kind="select" name="recipe" options=${RECIPES.map((each) => [each.name, each.label])} value=${chosen} onInput=${setChosen} autofocus=${Boolean(who)} />
     ${recipe.fields.map((field) => (field.check
       ? html`<label class="check" key=${field.name}><input type="checkbox" name=${field.name} checked=${value(field) !== ''} onChange=${(event) => change(field)(event.currentTarget.checked ? 'yes' : '')} />${field.check}</label>`
       : html`<${SuggestField} key=${recipe.name + field.name} list=${field.list} label=${field.label} name=${field.name} value=${value(field)} onInput=${change(field)}

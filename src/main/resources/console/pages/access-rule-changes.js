@@ -1,9 +1,9 @@
-// Single rules of any kind, and rules that go.
+// Dialogs that create a single ACL and delete ACLs.
 import { useState } from '../vendor/preact-hooks.js';
 import { html } from '../lib/html.js';
 import { post, remove } from '../lib/api.js';
 import { plural } from '../lib/format.js';
-import { KIND_OPTIONS, OPERATIONS, named, verb, whoField } from '../lib/rules.js';
+import { KIND_OPTIONS, OPERATIONS, named, whoField } from '../lib/rules.js';
 import { Field } from '../components/Field.js';
 import { PlanDialog } from '../components/PlanDialog.js';
 import { SuggestField } from '../components/SuggestField.js';
@@ -18,31 +18,31 @@ export function AddRuleDialog({ who = '', onDone, onClose }) {
   const { principal, permission, operation, type, name, host } = form;
   const isCluster = type === 'CLUSTER';
   const acls = [{ principal: principal.trim(), permission, operation, host: host.trim(), ...(isCluster ? { resource_type: type } : named(type, name)) }];
-  return html`<${PlanDialog} title="Add a rule" action="Add rule" inputs=${acls} danger=${permission === 'DENY'}
+  return html`<${PlanDialog} title="Create ACL" action="Create ACL" inputs=${acls} danger=${permission === 'DENY'}
       ready=${principal.trim() !== '' && host.trim() !== '' && (isCluster || name.trim() !== '')}
       run=${(dryRun) => post('/admin/acls', { acls }, { dry_run: dryRun })} worth=${(plan) => plan.added.length > 0}
-      done="The rule is in force." onDone=${onDone} onClose=${onClose} confirm=${(plan) => (isGrave(plan) ? 'lock out' : '')}
+      done="ACL created." onDone=${onDone} onClose=${onClose} confirm=${(plan) => (isGrave(plan) ? 'lock out' : '')}
       plan=${(plan) => html`<${Additions} plan=${plan} />`}>
     <div class="fields">
-      <${SuggestField} list="users" label="Who" name="who" value=${principal} onInput=${set('principal')} autofocus required hint="User:* is everybody." />
-      <${Field} label="May" kind="select" name="permission" options=${[['ALLOW', 'may'], ['DENY', 'may not']]} value=${permission} onInput=${set('permission')}
-        hint=${permission === 'DENY' ? 'Whatever else allows it.' : ''} />
-      <${Field} label="Do what" kind="select" name="operation" options=${OPERATIONS[type].map((each) => [each, verb(each)])} value=${operation} onInput=${set('operation')} />
-      <${Field} label="With a" kind="select" name="type" options=${KIND_OPTIONS} value=${type} onInput=${setType} />
-      ${!isCluster && html`<${SuggestField} list=${LISTS[type]} label="Name" name="name" value=${name} onInput=${set('name')} required hint="orders-* for all that begin so, * for every one." />`}
-      <${Field} label="From" name="host" value=${host} onInput=${set('host')} hint="An address, 10.0.0.0/8, or * for anywhere." />
+      <${SuggestField} list="users" label="Principal" name="who" value=${principal} onInput=${set('principal')} autofocus required hint="User:* matches all users." />
+      <${Field} label="Permission" kind="select" name="permission" options=${[['ALLOW', 'Allow'], ['DENY', 'Deny']]} value=${permission} onInput=${set('permission')}
+        hint=${permission === 'DENY' ? 'Takes precedence over any allow ACL.' : ''} />
+      <${Field} label="Operation" kind="select" name="operation" options=${OPERATIONS[type].map((each) => [each, each])} value=${operation} onInput=${set('operation')} />
+      <${Field} label="Resource type" kind="select" name="type" options=${KIND_OPTIONS} value=${type} onInput=${setType} />
+      ${!isCluster && html`<${SuggestField} list=${LISTS[type]} label="Resource name" name="name" value=${name} onInput=${set('name')} required hint="A name, a prefix such as orders-*, or * for all." />`}
+      <${Field} label="Host" name="host" value=${host} onInput=${set('host')} hint="An IP address, a range such as 10.0.0.0/8, or * for any host." />
     </div>
   <//>`;
 }
 
-/** Removes all rules that a filter takes, after showing them. */
+/** Shows the ACLs that match a filter, then deletes them. */
 export function RemoveRulesDialog({ title, filter, onDone, onClose }) {
-  return html`<${PlanDialog} title=${title} action="Remove" danger run=${(dryRun) => remove('/admin/acls', { ...filter, dry_run: dryRun })}
+  return html`<${PlanDialog} title=${title} action="Delete" danger run=${(dryRun) => remove('/admin/acls', { ...filter, dry_run: dryRun })}
       worth=${(plan) => plan.removed.length > 0} confirm=${(plan) => (isGrave(plan) ? 'lock out' : '')}
-      done=${(result) => `${plural(result.removed.length, 'rule')} removed.`} onDone=${onDone} onClose=${onClose}
+      done=${(result) => `${plural(result.removed.length, 'ACL')} deleted.`} onDone=${onDone} onClose=${onClose}
       plan=${(plan) => html`${plan.removed.length > 0
-        ? html`<h3>${plural(plan.removed.length, 'rule')} would go</h3><${RuleList} rules=${plan.removed} />`
-        : html`<p>These rules are gone already.</p>`}
+        ? html`<h3>${plural(plan.removed.length, 'ACL')} will be deleted</h3><${RuleList} rules=${plan.removed} />`
+        : html`<p>These ACLs have already been deleted.</p>`}
         <${Effects} effects=${plan.effects} />
-        ${plan.removed.length > 0 && plan.effects.losses.length === 0 && html`<p class="quiet">Nobody would lose anything: other rules allow the same.</p>`}`} />`;
+        ${plan.removed.length > 0 && plan.effects.losses.length === 0 && html`<p class="quiet">No user will lose permissions.</p>`}`} />`;
 }

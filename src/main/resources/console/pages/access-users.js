@@ -20,15 +20,15 @@ const rulesHref = (user) => accessHref('rules', { who: `User:${user}` });
 
 const columns = (open, noPasswords) => [
   { key: 'name', title: 'User', least: 120, cell: ({ name, you }) => html`<${Link} href=${rulesHref(name)} title=${name}>${name}<//>${you && html` <${Badge} tone="accent">you<//>`}` },
-  { key: 'mechanisms', title: 'Logs in with', spare: true, width: '290px', cell: ({ mechanisms }) => mechanisms.join(', ') },
-  { key: 'acls', title: 'Rules', number: true, width: '78px', cell: ({ acls }) => count(acls) },
-  { key: 'change', title: 'Change', hidden: true, stays: true, width: '124px', cell: ({ name, you }) => html`<${Menu} label="Change" aria-label="Change ${name}">${(close) => {
+  { key: 'mechanisms', title: 'SASL mechanisms', spare: true, width: '290px', cell: ({ mechanisms }) => mechanisms.join(', ') },
+  { key: 'acls', title: 'ACLs', number: true, width: '78px', cell: ({ acls }) => count(acls) },
+  { key: 'change', title: 'Actions', hidden: true, stays: true, width: '124px', cell: ({ name, you }) => html`<${Menu} label="Actions" aria-label="Actions for ${name}">${(close) => {
     const item = (what, label, reason = '') => html`<${ChangeButton} needs=${{ cluster: 'ALTER' }} class="item" reason=${reason} onClick=${() => { close(); open({ what, name, you }); }}>${label}<//>`;
-    return html`<${Link} href=${accessHref('why', { who: `User:${name}` })}>What is allowed<//>${item('rights', 'Give rights')}${item('password', 'New password', noPasswords)}${item('delete', 'Delete')}`;
+    return html`<${Link} href=${accessHref('why', { who: `User:${name}` })}>Effective permissions<//>${item('rights', 'Grant permissions')}${item('password', 'Change password', noPasswords)}${item('delete', 'Delete')}`;
   }}<//>` },
 ];
 
-/** Everybody who logs in with a password. */
+/** The users that authenticate with a password. */
 export function Users({ head }) {
   const [{ search = '' }, setQuery] = useQuery();
   const [dialog, setDialog] = useState({});
@@ -45,17 +45,17 @@ export function Users({ head }) {
   const shown = { onClose: close, onDone: pages.reload };
   const tell = (made) => {
     pages.reload();
-    if (made.password) setTimeout(() => setDialog({ what: 'news', name: made.name, password: made.password })); // Behind the dialog that closes now.
+    if (made.password) setTimeout(() => setDialog({ what: 'news', name: made.name, password: made.password })); // After the current dialog has closed.
   };
-  const about = pages.total === undefined ? ' ' : plural(pages.total, 'user') + (search ? ` with “${search}” in the name` : '');
+  const about = pages.total === undefined ? ' ' : plural(pages.total, 'user') + (search ? ` matching “${search}”` : '');
   return html`
     ${head(about, html`<${ChangeButton} needs=${{ cluster: 'ALTER' }} class="primary" reason=${noPasswords} onClick=${() => setDialog({ what: 'create' })}><${Icon} name="plus" />Create user<//>`)}
     ${login.advice && html`<div class="ribbon"><${Icon} name="warning" /><span>${login.advice}</span></div>`}
     <div class="bar"><${SearchBox} label="Search users" value=${search} onSearch=${(text) => setQuery({ search: text })} /></div>
-    <${LongList} label="Users" what="Reading the users" pages=${pages} columns=${columns(setDialog, noPasswords)} rowKey=${(user) => user.name}
+    <${LongList} label="Users" what="Loading users" pages=${pages} columns=${columns(setDialog, noPasswords)} rowKey=${(user) => user.name}
       empty=${search
-        ? html`<${Empty} title="No user has “${search}” in the name">Every part of a name is looked at, in capitals or not.<//>`
-        : html`<${Empty} title="There are no users yet">One user serves Kafka's clients, HTTP and this console. Create one here, or with <code>millrace user create NAME</code>.<//>`} />
+        ? html`<${Empty} title="No users match “${search}”">The search matches any part of a name and ignores case.<//>`
+        : html`<${Empty} title="No users">The same credentials work for Kafka clients, the HTTP API and this console. Create a user here, or with <code>millrace user create NAME</code>.<//>`} />
     ${what === 'create' && html`<${CreateUserDialog} onClose=${close} onDone=${tell} />`}
     ${what === 'password' && html`<${PasswordDialog} user=${name} you=${you} onClose=${close} onDone=${tell} />`}
     ${what === 'news' && html`<${PasswordNews} user=${name} password=${dialog.password} protocol=${login.protocol} onClose=${close} onRights=${() => setDialog({ what: 'rights', name })} />`}

@@ -12,12 +12,12 @@ import { Why } from './access-why.js';
 const PARTS = {
   users: ['Users', Users],
   roles: ['Roles', Roles],
-  rules: ['Rules', Rules],
-  why: ['Who may what', Why],
+  rules: ['ACLs', Rules],
+  why: ['Effective permissions', Why],
   quotas: ['Quotas', Quotas],
 };
 
-/** Who may come in, who may do what and why, and how much. Each part has its own head, since each can be changed in its own way. */
+/** Users, roles, ACLs, effective permissions and quotas. Each tab renders its own header, because each has its own actions. */
 export default function AccessPage() {
   const [{ tab: asked }] = useQuery();
   const tab = partOf(asked, Object.keys(PARTS));

@@ -7,7 +7,7 @@ import { PlanDialog } from '../components/PlanDialog.js';
 
 const KEYS = { url: 'alert.webhook.url', server: 'alert.mail.server', from: 'alert.mail.from', to: 'alert.mail.to' };
 
-/** Who is told of alerts. Of what is set already only the hosts are shown, since it holds passwords: an empty field leaves it as it is. */
+/** Configures alert notifications. Existing values can contain passwords, so only their hosts are shown, and an empty field keeps its value. */
 export function DeliveryDialog({ receivers = [], onDone, onClose }) {
   const [form, setForm] = useState({ url: '', server: '', from: '', to: '' });
   const [off, setOff] = useState(false);
@@ -16,16 +16,16 @@ export function DeliveryDialog({ receivers = [], onDone, onClose }) {
     ? Object.fromEntries(Object.values(KEYS).map((key) => [key, null]))
     : Object.fromEntries(Object.entries(form).filter(([, text]) => text.trim()).map(([name, text]) => [KEYS[name], text.trim()]));
   const names = Object.keys(configs);
-  return html`<${PlanDialog} title="Mail and webhook" action="Save" inputs=${[configs]} ready=${names.length > 0} run=${(dryRun) => patch('/admin/cluster/configs', { configs }, { dry_run: dryRun })}
-      done=${off ? 'Nobody is told of alerts any more.' : 'Saved. Send a test to see that it arrives.'} onDone=${onDone} onClose=${onClose}
-      plan=${() => html`<p>${off ? 'For all brokers, these are taken back: ' : 'For all brokers, this sets '}${names.map((name, index) => html`${index > 0 && ', '}<code>${name}</code>`)}.</p>`}>
-    <p class="note">They get a message when an alert is raised, and one when it is over. ${receivers.length > 0 && `Set now: ${listed(receivers)}. `}A field that is left empty stays as it is.</p>
+  return html`<${PlanDialog} title="Alert notifications" action="Save" inputs=${[configs]} ready=${names.length > 0} run=${(dryRun) => patch('/admin/cluster/configs', { configs }, { dry_run: dryRun })}
+      done=${off ? 'Notifications disabled.' : 'Saved. Send a test to verify delivery.'} onDone=${onDone} onClose=${onClose}
+      plan=${() => html`<p>${off ? 'These configs will be removed for all brokers: ' : 'These configs will be set for all brokers: '}${names.map((name, index) => html`${index > 0 && ', '}<code>${name}</code>`)}.</p>`}>
+    <p class="note">A notification is sent when an alert is raised and when it is resolved. ${receivers.length > 0 && `Current receivers: ${listed(receivers)}. `}Leave a field empty to keep its current value.</p>
     ${!off && html`<div class="fields">
-      <${Field} class="wide" label="Webhook" name="url" value=${form.url} onInput=${set('url')} autofocus placeholder="https://hooks.example.org/…" hint="Of a chat, or whatever takes those of Prometheus' Alertmanager." />
-      <${Field} class="wide" label="Mail server" name="server" value=${form.server} onInput=${set('server')} placeholder="smtp://user:password@mail.example.org:587" />
-      <${Field} label="Mails to" name="to" value=${form.to} onInput=${set('to')} placeholder="ops@example.org" hint="Several with commas." />
-      <${Field} label="Mails from" name="from" value=${form.from} onInput=${set('from')} placeholder="as the first receiver" />
+      <${Field} class="wide" label="Webhook URL" name="url" value=${form.url} onInput=${set('url')} autofocus placeholder="https://hooks.example.org/…" hint="A chat webhook, or any receiver of Prometheus Alertmanager webhooks." />
+      <${Field} class="wide" label="SMTP server" name="server" value=${form.server} onInput=${set('server')} placeholder="smtp://user:password@mail.example.org:587" />
+      <${Field} label="Recipients" name="to" value=${form.to} onInput=${set('to')} placeholder="ops@example.org" hint="Separate multiple addresses with commas." />
+      <${Field} label="Sender" name="from" value=${form.from} onInput=${set('from')} placeholder="Defaults to the first recipient" />
     </div>`}
-    <label class="check"><input type="checkbox" checked=${off} onChange=${(event) => setOff(event.currentTarget.checked)} />Stop telling anybody</label>
+    <label class="check"><input type="checkbox" checked=${off} onChange=${(event) => setOff(event.currentTarget.checked)} />Disable all notifications</label>
   <//>`;
 }

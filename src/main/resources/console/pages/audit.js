@@ -25,10 +25,10 @@ import { groupLink, topicLink } from './links.js';
 const TOPIC = '__millrace_audit';
 const FIRST = 100;
 const WHOLE = 65_536;
-const TIMES = [['', 'Any time'], ['1', 'Last hour'], ['24', 'Last day'], ['168', 'Last week']];
+const TIMES = [['', 'Any time'], ['1', 'Last hour'], ['24', 'Last 24 hours'], ['168', 'Last 7 days']];
 const HOUR_MS = 3_600_000;
 
-/** Who did what, the latest first: the trail is a topic, and this is a search in it. */
+/** The audit log, newest first. It is stored in a topic, and this page searches that topic. */
 export default function AuditPage() {
   const [{ kind = '', who = '', search = '', hours = '' }, setQuery] = useQuery();
   const [open, setOpen] = useState(null);
@@ -43,40 +43,40 @@ export default function AuditPage() {
   const events = useMemo(() => state.matches.map(({ value, partition, offset }) => ({ ...eventOf(JSON.parse(value.text)), id: `${partition}:${offset}` })), [state.matches]);
   const filtered = kind || who || search || hours;
   return html`<${Page}>
-    <${PageHead} title="Audit" about="Who did what, the latest first" />
+    <${PageHead} title="Audit log" about="Newest events first" />
     ${state.error?.status === 404 ? html`<${Off} />` : html`
       <div class="bar">
         <${SearchBox} label="Search events" value=${search} onSearch=${(text) => setQuery({ search: text })} />
-        <${Choice} label="Which events" options=${KINDS} value=${KINDS.some(([name]) => name === kind) ? kind : ''} onChange=${(next) => setQuery({ kind: next })} />
-        <select aria-label="Since when" value=${hours} onChange=${(event) => setQuery({ hours: event.currentTarget.value })}>${TIMES.map(([each, label]) => html`<option key=${each} value=${each}>${label}</option>`)}</select>
-        ${who && html`<button type="button" class="chip" onClick=${() => setQuery({ who: '' })}><span class="cut">By ${who}</span><${Icon} name="close" size="12" /><span class="only-for-readers"> Take it away</span></button>`}
+        <${Choice} label="Event type" options=${KINDS} value=${KINDS.some(([name]) => name === kind) ? kind : ''} onChange=${(next) => setQuery({ kind: next })} />
+        <select aria-label="Time range" value=${hours} onChange=${(event) => setQuery({ hours: event.currentTarget.value })}>${TIMES.map(([each, label]) => html`<option key=${each} value=${each}>${label}</option>`)}</select>
+        ${who && html`<button type="button" class="chip" onClick=${() => setQuery({ who: '' })}><span class="cut">Principal: ${who}</span><${Icon} name="close" size="12" /><span class="only-for-readers"> Remove filter</span></button>`}
       </div>
       ${state.error ? html`<${Failed} error=${state.error} />`
         : events.length ? html`<${Table} airy label="Events" columns=${columns(setQuery, setOpen, phone)} rows=${events} rowKey=${({ id }) => id} />`
-          : state.status === 'searching' ? html`<${Loading} what="Reading the trail" />`
-            : html`<${Empty} title="Nothing happened">${filtered ? 'No event of the trail fits.' : 'Nobody has changed anything yet.'}<//>`}
-      ${state.status === 'limit' && html`<div class="bar"><button type="button" onClick=${() => run.more(FIRST)}>Earlier ones</button></div>`}`}
+          : state.status === 'searching' ? html`<${Loading} what="Loading the audit log" />`
+            : html`<${Empty} title="No events">${filtered ? 'No events match the filters.' : 'No changes have been recorded yet.'}<//>`}
+      ${state.status === 'limit' && html`<div class="bar"><button type="button" onClick=${() => run.more(FIRST)}>Load older events</button></div>`}`}
     ${open && html`<${Event} event=${open} onClose=${() => setOpen(null)} />`}
   <//>`;
 }
 
-/** Without its topic there is no trail to show; the settings say whether there is one elsewhere. */
+/** Shown if the audit topic does not exist. The broker configs indicate whether the audit log goes to a file instead. */
 function Off() {
   const id = useCluster((cluster) => cluster.node.id);
   const configs = useLoad((signal) => (id === undefined ? Promise.resolve(null) : get(path`/admin/brokers/${id}/configs`, {}, signal)), [id]);
   const value = (key) => configs.value?.configs.find(({ name }) => name === key)?.value;
   return value('audit.to')?.includes('file') || value('audit.file')
-    ? html`<${Empty} title="The trail goes to a file">It is ${value('audit.file') || 'audit/events.json in the data directory'} on each broker. With <code>audit.to=topic,file</code> it can be read here as well.<//>`
-    : html`<${Empty} title="There is no audit trail">Start all brokers with <code>audit.to=topic</code>. From then on logins, changes and refusals are noted here.<//>`;
+    ? html`<${Empty} title="The audit log is written to a file">The file is ${value('audit.file') || 'audit/events.json in the data directory'} on each broker. Set <code>audit.to=topic,file</code> to also view it here.<//>`
+    : html`<${Empty} title="The audit log is disabled">Start all brokers with <code>audit.to=topic</code> to record authentication attempts, changes and denied requests.<//>`;
 }
 
 const When = ({ event: { at, times } }) => html`<span class="nowrap" title=${exactTime(at)}>${shortTime(at).replace(/\.\d+$/, '')}</span>${times > 1 && html` <small>${plural(times, 'time')}</small>`}`;
 
 const columns = (setQuery, onOpen, phone) => [
-  { key: 'when', title: 'When', width: '132px', spare: true, cell: (event) => html`<${When} event=${event} />` },
-  { key: 'who', title: 'Who', spare: true, width: '160px', cell: ({ who, from }) => html`<button type="button" class="link anywhere" title="Only what ${who} did" onClick=${() => setQuery({ who: who.replace(/^\w+ /, '') })}>${who}</button>${from && html`<br /><small>${from}</small>`}` },
-  { key: 'what', title: 'What', cell: (event) => html`${phone && html`<small><${When} event=${event} />, <strong>${event.who}</strong></small>`}<${What} event=${event} />` },
-  { key: 'open', title: 'Whole event', hidden: true, spare: true, width: '90px', cell: (event) => html`<button type="button" class="plain" onClick=${() => onOpen(event)}>Details</button>` },
+  { key: 'when', title: 'Time', width: '132px', spare: true, cell: (event) => html`<${When} event=${event} />` },
+  { key: 'who', title: 'Principal', spare: true, width: '160px', cell: ({ who, from }) => html`<button type="button" class="link anywhere" title="Show only events of ${who}" onClick=${() => setQuery({ who: who.replace(/^\w+ /, '') })}>${who}</button>${from && html`<br /><small>${from}</small>`}` },
+  { key: 'what', title: 'Action', cell: (event) => html`${phone && html`<small><${When} event=${event} />, <strong>${event.who}</strong></small>`}<${What} event=${event} />` },
+  { key: 'open', title: 'Event details', hidden: true, spare: true, width: '90px', cell: (event) => html`<button type="button" class="plain" onClick=${() => onOpen(event)}>Details</button>` },
 ];
 
 const LINKS = { topic: topicLink, group: groupLink };
@@ -84,16 +84,16 @@ const LINKS = { topic: topicLink, group: groupLink };
 function What({ event: { did, on, type, detail, changes, failed, refused, reason } }) {
   return html`<div class="deed">
     <span>${did.charAt(0).toUpperCase()}${did.slice(1)} ${on ? html`${['user', 'quota'].includes(type) ? '' : `${type} `}${LINKS[type]?.(on) ?? html`<strong>${on}</strong>`}` : did.endsWith(' of') && 'all brokers'}
-      ${failed && html` <${Badge} tone=${refused ? 'bad' : 'warn'} title=${reason}>${refused ? 'refused' : 'failed'}<//>`}</span>
+      ${failed && html` <${Badge} tone=${refused ? 'bad' : 'warn'} title=${reason}>${refused ? 'denied' : 'failed'}<//>`}</span>
     ${detail && html`<small class="anywhere">${detail}</small>`}
     ${changes.map((change) => html`<span class="change" key=${change.name}><code>${quotaLabel(change.name)}</code>
-      ${change.before !== undefined && html`<span class="quiet">${change.before === '' ? 'nothing' : said(change.name, change.before)}</span> →`} <strong>${said(change.name, change.after)}</strong></span>`)}
+      ${change.before !== undefined && html`<span class="quiet">${change.before === '' ? 'not set' : said(change.name, change.before)}</span> →`} <strong>${said(change.name, change.after)}</strong></span>`)}
   </div>`;
 }
 
-/** Null is a secret that was set; empty is what was taken back. */
+/** Null means that a secret was set. An empty value means that the config was removed. */
 const said = (name, value) => {
-  if (!value) return value === null ? 'set' : 'back to the default';
+  if (!value) return value === null ? 'set' : 'reset to default';
   return QUOTAS[name] ? quotaValue(name, Number(value)) : inWords(name, value) || value;
 };
 

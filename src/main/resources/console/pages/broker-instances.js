@@ -8,26 +8,26 @@ import { ChangeButton, Panel } from '../components/parts.js';
 import { Loaded } from '../components/states.js';
 import { InstancesDialog } from './broker-changes.js';
 
-/** How much an instance has against the one with the most; no part of something that can be full, so without warning colours. */
+/** An instance's partition count relative to the largest. It is not a capacity, so it has no warning colors. */
 const Share = ({ share }) => html`<span class="meter" aria-hidden="true"><i style=${{ width: `${Math.round(share * 100)}%` }} /></span>`;
 
 /** The verticle instances that own a broker's partitions, one thread each, and how evenly they share them. */
 export function Instances({ id }) {
   const [changing, setChanging] = useState(false);
   const load = useLoad((signal) => get(path`/admin/brokers/${id}/instances`, {}, signal), [id], { everyMs: 3_000 });
-  return html`<${Loaded} from=${load} what="Asking the broker">${(answer) => {
+  return html`<${Loaded} from=${load} what="Loading instances">${(answer) => {
     const most = Math.max(1, ...answer.instances.map(({ partitions }) => partitions));
     const columns = [
       { key: 'instance', title: 'Instance', number: true, width: '100px', cell: ({ instance }) => instance },
       { key: 'partitions', title: 'Partitions', number: true, width: '120px', cell: ({ partitions }) => count(partitions) },
-      { key: 'share', title: 'Share', cell: ({ partitions }) => html`<${Share} share=${partitions / most} />` },
+      { key: 'share', title: 'Distribution', cell: ({ partitions }) => html`<${Share} share=${partitions / most} />` },
     ];
-    const waiting = answer.queued_commands ? `${plural(answer.queued_commands, 'append')} of ${bytes(answer.queued_bytes)} wait for them` : 'Nothing waits for them';
+    const waiting = answer.queued_commands ? `${plural(answer.queued_commands, 'append')} (${bytes(answer.queued_bytes)}) queued` : 'No appends are queued';
     return html`
       <${Panel} title=${`${plural(answer.count, 'instance')} of the partition verticle`}
-        actions=${html`<${ChangeButton} needs=${{ cluster: 'ALTER' }} onClick=${() => setChanging(true)}>Change number<//>`}>
+        actions=${html`<${ChangeButton} needs=${{ cluster: 'ALTER' }} onClick=${() => setChanging(true)}>Change count<//>`}>
         <${Table} bare label="Verticle instances" columns=${columns} rows=${answer.instances} rowKey=${({ instance }) => instance} /><//>
-      <p class="note">${waiting}. Each owns its partitions alone, on a thread of its own; partitions move between them while clients go on.</p>
+      <p class="note">${waiting}. Each instance runs on its own thread and is the only owner of its partitions. Partitions move between instances without interrupting clients.</p>
       ${changing && html`<${InstancesDialog} id=${id} now=${answer.count} onClose=${() => setChanging(false)} onDone=${load.reload} />`}`;
   }}<//>`;
 }

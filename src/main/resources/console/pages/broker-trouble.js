@@ -11,63 +11,63 @@ import { useNoQuorum } from '../lib/live.js';
 
 const NAMED = 5;
 
-/** Partitions with a copy on a broker, in one of their states. */
+/** The partitions in a given state that have a replica on a broker. */
 const useThose = (id, state) => useLoad((signal) => get('/admin/partitions', { broker: id, state, page_size: NAMED }, signal), [id, state], { everyMs: 5_000 }).value;
 
-/** A broker that is away: since when, what hangs on it, and the ways to have it back. */
+/** A broker that is down: for how long, the affected partitions, and the recovery options. */
 export function Trouble({ broker: { id, endpoints } }) {
   const { alerts = [], young = [] } = useAlerts().value ?? {};
   const since = [...alerts, ...young].find(({ alert, broker }) => alert === 'broker_not_active' && broker === id)?.since;
   const [way, setWay] = useState('start');
   const host = endpoints.find((each) => each.host)?.host;
-  return html`<${Panel} title=${`Broker ${id} is away${since ? `, since ${time(since)} (${duration(Date.now() - since)})` : ''}`}>
+  return html`<${Panel} title=${`Broker ${id} ${since ? `has been down since ${time(since)} (${duration(Date.now() - since)})` : 'is down'}`}>
     <div class="inside trouble">
-      <section><h3>What depends on it</h3><${Hanging} id=${id} /></section>
-      <section><h3>What to do</h3>
-        <div class="choice" role="group" aria-label="What to do">
-          ${[['start', 'Start it again'], ['replace', 'Its disk is lost'], ['remove', 'Remove it for good']].map(([name, label]) => html`<button type="button" key=${name} aria-pressed=${name === way ? 'true' : 'false'} onClick=${() => setWay(name)}>${label}</button>`)}
+      <section><h3>Impact</h3><${Hanging} id=${id} /></section>
+      <section><h3>Recovery</h3>
+        <div class="choice" role="group" aria-label="Recovery options">
+          ${[['start', 'Restart'], ['replace', 'Replace a lost disk'], ['remove', 'Remove permanently']].map(([name, label]) => html`<button type="button" key=${name} aria-pressed=${name === way ? 'true' : 'false'} onClick=${() => setWay(name)}>${label}</button>`)}
         </div>
-        ${way === 'start' && html`<p>${host ? html`On <strong>${host}</strong>, start` : 'Start'} it as it was started before. It catches up by itself, and then leads again what it led.</p>
-          <${Command} text="systemctl start millrace" /><p class="quiet">This is for the Debian package. The end of its log says why it stopped: <code>journalctl -u millrace</code>.</p>`}
-        ${way === 'replace' && html`<${OnlyThere} id=${id} /><p>Start a broker of the same number with an empty data directory, on this machine or another one at the same address. It copies from the others what they have;
-          what only the lost disk had is gone.</p><${Command} text="millrace start --node-id ${id} --cluster … --data …" /><p class="quiet">With the <code>--cluster</code>, the listeners and the ports that it had before.</p>`}
-        ${way === 'remove' && html`<p>Have its copies made on other brokers with <em>Drain</em> above, then take it out of the cluster:</p><${Command} text="millrace node remove ${id}" />`}
+        ${way === 'start' && html`<p>${host ? html`On <strong>${host}</strong>, start` : 'Start'} the broker with its previous configuration. It catches up automatically and then regains leadership of its partitions.</p>
+          <${Command} text="systemctl start millrace" /><p class="quiet">This command applies to the Debian package. To find out why the broker stopped, check the end of its log: <code>journalctl -u millrace</code>.</p>`}
+        ${way === 'replace' && html`<${OnlyThere} id=${id} /><p>Start a broker with the same node ID and an empty data directory, on the same machine or on another one with the same address. It replicates its partitions from the other brokers.
+          Records that existed only on the lost disk cannot be recovered.</p><${Command} text="millrace start --node-id ${id} --cluster … --data …" /><p class="quiet">Use the same <code>--cluster</code> value, listeners and ports as before.</p>`}
+        ${way === 'remove' && html`<p>Choose <em>Drain</em> above to reassign its replicas to other brokers. Then remove it from the cluster:</p><${Command} text="millrace node remove ${id}" />`}
       </section>
     </div><//>`;
 }
 
-/** What cannot be copied from anywhere comes first: its partitions stay offline until somebody gives the records up. */
+/** Partitions without another usable replica come first. They stay offline until an operator accepts the data loss. */
 function OnlyThere({ id }) {
   const offline = useThose(id, 'leaderless');
   if (!offline?.total) return null;
-  return html`<p><strong>First, <em>Begin anew</em></strong> with what only this disk had: ${offline.partitions.map((each, index) => html`${index > 0 && ', '}${partitionLink(each)}`)}${
+  return html`<p><strong>First, recover the offline partitions</strong> whose records were only on this disk: ${offline.partitions.map((each, index) => html`${index > 0 && ', '}${partitionLink(each)}`)}${
     offline.total > NAMED && html` and <${Link} href="/console/partitions?state=leaderless">${offline.total - NAMED} more<//>`}.
-    The records are lost with the disk, but for those in an object store. The page of each partition lets it begin anew on another broker, or with an older copy, and it can be written at once.
-    Before that, the broker refuses to start with an empty disk.</p><p><strong>Then</strong> replace the broker.</p>`;
+    Their records are lost, except for those in tiered storage. On each partition's page, recreate it empty on another broker or elect an out-of-sync replica. It then accepts writes immediately.
+    Until you do this, the broker does not start with an empty disk.</p><p><strong>Then</strong> replace the broker.</p>`;
 }
 
 const ADVICE = {
-  metadata: 'Changes need a majority of the brokers. Start those that are away; this one is ready again by itself then.',
-  registration: 'It gets ready by itself when it has read its logs and the controller has seen it. If that takes longer than a few minutes, look at the end of its log.',
-  'log dir': 'See its log directories below. Repair the disk or the rights, then restart the broker.',
+  metadata: 'Metadata changes require a majority of the brokers. Start the brokers that are down, and this broker becomes ready automatically.',
+  registration: 'The broker becomes ready after it has loaded its logs and registered with the controller. If that takes more than a few minutes, check the broker log.',
+  'log dir': 'Check the log directories below. Repair the disk or fix the file permissions, then restart the broker.',
 };
 const PHASES = {
-  STARTING: 'It is starting: it reads its logs and leads nothing yet. After a crash that may take minutes.',
-  STOPPING: 'It is stopping: others lead what it led. Start it again when its work is done.',
+  STARTING: 'The broker is starting. It is loading its logs and does not lead any partitions yet. After a crash, this can take minutes.',
+  STOPPING: 'The broker is shutting down, and other brokers take over leadership of its partitions. Start it again when the shutdown is complete.',
 };
 
-/** Why a broker that is there is not ready, and what helps. Nothing while all is well. */
+/** Why a running broker is not ready, and what to do. Renders nothing for a healthy broker. */
 export function Unready({ broker: { id, state } }) {
   const health = useLoad((signal) => get('/admin/health', {}, signal), [], { everyMs: 5_000 }).value;
   const silent = state === 'ACTIVE' && health?.unanswered.includes(id);
   const reasons = health?.brokers.find(({ broker }) => broker === id)?.reasons.filter(({ good }) => !good) ?? [];
   const phase = PHASES[state];
   if (!silent && !reasons.length && !phase) return null;
-  return html`<${Panel} title=${silent ? `Broker ${id} does not answer` : `Broker ${id} is not ready`}><div class="inside trouble"><section>
-    ${silent && html`<p>It counts as running, but answers no questions about itself. It may hang, or be cut off from this node. If it stays so for a minute, restart it:</p><${Command} text="systemctl restart millrace" />`}
+  return html`<${Panel} title=${silent ? `Broker ${id} is not responding` : `Broker ${id} is not ready`}><div class="inside trouble"><section>
+    ${silent && html`<p>The broker is registered as active, but does not respond to status requests. It may be hung, or partitioned from the broker that serves this console. If this lasts for a minute, restart it:</p><${Command} text="systemctl restart millrace" />`}
     ${phase && html`<p>${phase}</p>`}
-    ${reasons.filter(({ name }) => !phase || name !== 'registration').map(({ name, detail }) => html`<div key=${name}><p><strong>${name}</strong>: ${detail}.</p><p class="quiet">${ADVICE[name] ?? 'The end of its log says more.'}</p></div>`)}
-    <p class="quiet">Its log: <code>journalctl -u millrace</code></p></section></div><//>`;
+    ${reasons.filter(({ name }) => !phase || name !== 'registration').map(({ name, detail }) => html`<div key=${name}><p><strong>${name}</strong>: ${detail}.</p><p class="quiet">${ADVICE[name] ?? 'Check the broker log for details.'}</p></div>`)}
+    <p class="quiet">Broker log: <code>journalctl -u millrace</code></p></section></div><//>`;
 }
 
 const Command = ({ text }) => html`<div class="command"><code>${text}</code><${CopyButton} text=${text} what="The command" /></div>`;
@@ -76,12 +76,12 @@ function Hanging({ id }) {
   const offline = useThose(id, 'leaderless');
   const behind = useThose(id, 'under_replicated');
   if (useNoQuorum()) return html`<p>Unknown: without a quorum, leaders and ISRs are not updated.</p>`;
-  if (!offline || !behind) return html`<p class="quiet">Looking …</p>`;
+  if (!offline || !behind) return html`<p class="quiet">Loading …</p>`;
   const copies = behind.total - offline.partitions.filter((each) => each.under_replicated).length;
-  if (!offline.total && !copies) return html`<p>Nothing: no partition misses it.</p>`;
+  if (!offline.total && !copies) return html`<p>No partitions are affected.</p>`;
   return html`<ul class="sentences">
-    ${offline.total > 0 && html`<li><strong class="denies">${plural(offline.total, 'partition is', 'partitions are')} offline</strong> and can be neither written nor read:${' '}
+    ${offline.total > 0 && html`<li><strong class="denies">${plural(offline.total, 'partition is', 'partitions are')} offline</strong> and unavailable to producers and consumers:${' '}
       ${offline.partitions.map((each, index) => html`${index > 0 && ', '}${partitionLink(each)}`)}${offline.total > NAMED && html` and <${Link} href="/console/partitions?state=leaderless">${offline.total - NAMED} more<//>`}.</li>`}
-    ${copies > 0 && html`<li><${Link} href="/console/partitions?state=under_replicated">${plural(copies, 'partition has', 'partitions have')}<//> one copy less. Clients go on; the next broker that is lost may stop them.</li>`}
+    ${copies > 0 && html`<li><${Link} href="/console/partitions?state=under_replicated">${plural(copies, 'partition is', 'partitions are')}<//> under-replicated. Clients can continue, but another broker failure could interrupt them.</li>`}
   </ul>`;
 }

@@ -17,7 +17,7 @@ import { brokerHref, brokerLink } from './links.js';
 import { BrokerTraffic } from './overview-traffic.js';
 import { Trouble, Unready } from './broker-trouble.js';
 
-/** One broker: its load, the instances that share it, its directories, its settings, and the way out of the cluster. */
+/** One broker: its load, verticle instances, log directories and configuration, and the drain action. */
 export default function BrokerPage({ params: { broker: id } }) {
   const [{ tab: asked }] = useQuery();
   const tab = partOf(asked, ['load', 'instances', 'log-dirs', 'settings']);
@@ -26,10 +26,10 @@ export default function BrokerPage({ params: { broker: id } }) {
   const cluster = useCluster();
   if (!cluster) return html`<${Page}><${PageHead} title="Broker ${id}" /><${ClusterUnseen} /><//>`;
   const broker = cluster.brokers.find((each) => String(each.id) === id);
-  if (!broker) return html`<${Page}><${PageHead} title="Broker ${id}" /><${Empty} title="There is no broker “${id}”">It may have left the cluster for good. There ${cluster.brokers.length === 1 ? 'is' : 'are'}${' '}
+  if (!broker) return html`<${Page}><${PageHead} title="Broker ${id}" /><${Empty} title="Broker “${id}” not found">It may have been removed from the cluster. Current brokers:${' '}
     ${cluster.brokers.map((each, index) => html`${index > 0 && ', '}${brokerLink(each.id)}`)}.<//><//>`;
-  const alone = cluster.brokers.length === 1 ? 'There is no other broker that could take its partitions.' : '';
-  const away = ['FENCED', 'UNREACHABLE'].includes(broker.state); // It answers nothing, so there is nothing to show of its inside.
+  const alone = cluster.brokers.length === 1 ? 'The cluster has no other broker to move the partitions to.' : '';
+  const away = ['FENCED', 'UNREACHABLE'].includes(broker.state); // The broker cannot respond, so its tabs are hidden.
   return html`<${Page} fills=${!away && tab === 'settings'}>
     <${PageHead} title="Broker ${id}" about=${html`<${BrokerState} broker=${broker} />`}>
       ${broker.draining
@@ -38,14 +38,14 @@ export default function BrokerPage({ params: { broker: id } }) {
     <//>
     ${away ? html`<${Trouble} broker=${broker} />` : html`<${Unready} broker=${broker} />`}
     <dl class="figures">
-      <${Figure} name="Leads" note="partitions">${orUnknown(count, broker.leads)}<//>
-      <${Figure} name="Replicas" note="partitions it has a copy of">${count(broker.replicas)}<//>
+      <${Figure} name="Leaders" note="partitions it leads">${orUnknown(count, broker.leads)}<//>
+      <${Figure} name="Replicas" note="partitions it hosts">${count(broker.replicas)}<//>
       <${Figure} name="Address" note="for Kafka clients">${addresses(broker)}<//>
-      <${Figure} name="Rack" note="replicas go to different ones">${broker.rack ?? '–'}<//>
+      <${Figure} name="Rack" note="for replica placement">${broker.rack ?? '–'}<//>
     </dl>
     ${!away && html`
       <${Tabs} current=${tab} href=${(each) => brokerHref(id) + (each === 'load' ? '' : `?tab=${each}`)}
-        tabs=${[['load', 'Load'], ['instances', 'Verticle instances'], ['log-dirs', 'Log directories'], ['settings', 'Settings']]} />
+        tabs=${[['load', 'Load'], ['instances', 'Verticle instances'], ['log-dirs', 'Log directories'], ['settings', 'Configuration']]} />
       ${tab === 'load' && html`<${BrokerTraffic} broker=${broker.id} />`}
       ${tab === 'instances' && html`<${Instances} id=${id} />`}
       ${tab === 'log-dirs' && html`<${LogDirs} id=${id} />`}
@@ -57,6 +57,6 @@ export default function BrokerPage({ params: { broker: id } }) {
 
 function BrokerSettings({ id }) {
   const configs = useLoad((signal) => get(path`/admin/brokers/${id}/configs`, {}, signal), [id]);
-  return html`<${Loaded} from=${configs} what="Reading the settings">${({ configs: all }) => html`<${Settings} configs=${all} of="broker ${id}" own="DYNAMIC_BROKER" needs=${{ cluster: 'ALTER_CONFIGS' }} onDone=${configs.reload}
+  return html`<${Loaded} from=${configs} what="Loading configuration">${({ configs: all }) => html`<${Settings} configs=${all} of="broker ${id}" own="DYNAMIC_BROKER" needs=${{ cluster: 'ALTER_CONFIGS' }} onDone=${configs.reload}
     save=${(changes, dryRun) => patch(path`/admin/brokers/${id}/configs`, { configs: changes }, { dry_run: dryRun })} />`}<//>`;
 }

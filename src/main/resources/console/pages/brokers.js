@@ -11,21 +11,22 @@ import { brokerLink } from './links.js';
 
 const WORTH_SAYING_HOURS = 24 * 14;
 
-/** Where Kafka clients reach a broker. A node of its own may have no host but that of each client. */
+/** The advertised addresses of a broker. A standalone broker may have no fixed host and advertise the address that each client connected to. */
 export const addresses = ({ endpoints }) => endpoints.map(({ host, port }) => (host ? `${host}:${port}` : `port ${port}`)).join(', ') || '–';
 
-const STATES = { ACTIVE: 'running', FENCED: 'away', UNREACHABLE: 'unreachable', STARTING: 'starting', STOPPING: 'stopping' };
+const STATES = { ACTIVE: 'running', FENCED: 'down', UNREACHABLE: 'unreachable', STARTING: 'starting', STOPPING: 'stopping' };
+const PRODUCERS = { slowed: 'throttled', refused: 'rejected' };
 
-/** What a broker is doing, in badges. */
+/** The state of a broker, as badges. */
 export function BrokerState({ broker, silent }) {
   return html`<span class="bar">
-    <${Badge} tone=${broker.state === 'ACTIVE' && !silent ? 'good' : 'bad'}>${silent && broker.state === 'ACTIVE' ? 'silent' : STATES[broker.state] ?? broker.state.toLowerCase()}<//>
-    ${broker.draining && html`<${Badge} tone="warn" title="Gives its partitions to others">draining<//>`}
-    ${broker.controller && html`<${Badge} tone="accent" title="Elects leaders and places replicas">controller<//>`}
+    <${Badge} tone=${broker.state === 'ACTIVE' && !silent ? 'good' : 'bad'}>${silent && broker.state === 'ACTIVE' ? 'unresponsive' : STATES[broker.state] ?? broker.state.toLowerCase()}<//>
+    ${broker.draining && html`<${Badge} tone="warn" title="Its replicas are being reassigned to other brokers">draining<//>`}
+    ${broker.controller && html`<${Badge} tone="accent" title="Elects leaders and assigns replicas">controller<//>`}
   </span>`;
 }
 
-/** All brokers: state, what they lead and hold, and their disks. */
+/** All brokers with their state, leader and replica counts, and disk usage. */
 export default function BrokersPage() {
   const cluster = useCluster();
   const disks = useLoad((signal) => get('/admin/disks', {}, signal), [], { everyMs: 10_000 });
@@ -37,7 +38,7 @@ export default function BrokersPage() {
     { key: 'state', title: 'State', width: '230px', cell: (broker) => html`<${BrokerState} broker=${broker} silent=${silent(broker.id)} />` },
     { key: 'address', title: 'Address', cell: addresses },
     { key: 'rack', title: 'Rack', width: '110px', cell: ({ rack }) => rack ?? html`<span class="quiet">–</span>` },
-    { key: 'leads', title: 'Leads', number: true, width: '90px', cell: ({ leads }) => orUnknown(count, leads) },
+    { key: 'leads', title: 'Leaders', number: true, width: '90px', cell: ({ leads }) => orUnknown(count, leads) },
     { key: 'replicas', title: 'Replicas', number: true, width: '100px', cell: ({ replicas }) => count(replicas) },
     { key: 'disk', title: 'Disk', width: '200px', cell: ({ id }) => html`<${BrokerDisks} disks=${disks.value?.disks.filter(({ broker }) => broker === id)} unknown=${silent(id)} />` },
   ];
@@ -50,12 +51,12 @@ export default function BrokersPage() {
 
 const hoursText = (hours) => (hours < 1 ? 'less than an hour' : hours < 72 ? plural(Math.round(hours), 'hour') : plural(Math.round(hours / 24), 'day'));
 
-/** How full the disks of a broker are, and how long that goes well. */
+/** The disk usage of a broker, and the estimated time until each disk is full. */
 export function BrokerDisks({ disks, unknown }) {
   if (!disks?.length) return html`<span class="quiet">${unknown ? 'unknown' : '–'}</span>`;
   return disks.map((disk) => html`<span class="disk" key=${disk.path} title=${`${disk.path}: ${bytes(disk.usable_bytes)} free of ${bytes(disk.total_bytes)}`}>
     ${disk.offline_reason
       ? html`<${Badge} tone="bad" title=${disk.offline_reason}>offline<//>`
       : html`<${Meter} share=${1 - disk.usable_bytes / disk.total_bytes} label="Disk ${disk.path}" /><small>${disk.usable_bytes ? `${bytes(disk.usable_bytes)} free` : 'full'}${
-        disk.usable_bytes && disk.producers !== 'refused' && disk.hours_left !== null && disk.hours_left < WORTH_SAYING_HOURS ? `, full in ${hoursText(disk.hours_left)}` : ''}${disk.producers === 'served' ? '' : `, producers are ${disk.producers}`}</small>`}</span>`);
+        disk.usable_bytes && disk.producers !== 'refused' && disk.hours_left !== null && disk.hours_left < WORTH_SAYING_HOURS ? `, full in ${hoursText(disk.hours_left)}` : ''}${disk.producers === 'served' ? '' : `, producers are ${PRODUCERS[disk.producers] ?? disk.producers}`}</small>`}</span>`);
 }

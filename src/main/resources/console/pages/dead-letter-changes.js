@@ -1,4 +1,4 @@
-// What can be done to dead letters. Each shows the node's plan first.
+// Dialogs that redrive and discard DLQ records. Each shows a plan first.
 import { useState } from '../vendor/preact-hooks.js';
 import { html } from '../lib/html.js';
 import { path, post } from '../lib/api.js';
@@ -6,46 +6,52 @@ import { plural } from '../lib/format.js';
 import { Field } from '../components/Field.js';
 import { PlanDialog } from '../components/PlanDialog.js';
 
-const PLACES = [['auto', 'Where each belongs'], ['source', 'The topics they come from'], ['topic', 'Another topic']];
+const PLACES = [['auto', 'Automatic (by group type)'], ['source', 'Source topics'], ['topic', 'Another topic']];
+
+/** The number of DLQ records in a plan or a result. */
+const total = (result) => result.letters;
+const hasRecords = (plan) => total(plan) > 0;
 
 export function RedriveDialog({ topic, choice, onDone, onClose }) {
   const [form, setForm] = useState({ to: 'auto', topic: '', rate: '' });
   const [again, setAgain] = useState(false);
   const set = (name) => (text) => setForm((before) => ({ ...before, [name]: text }));
-  const body = { ...choice, to: form.to, ...(form.to === 'topic' && { topic: form.topic.trim() }), ...(form.rate && !choice.letters && { rate: Number(form.rate) }), ...(again && { again }) };
-  return html`<${PlanDialog} title="Give letters of ${topic} back" action="Give back" inputs=${[body]} ready=${form.to !== 'topic' || Boolean(form.topic.trim())} worth=${({ letters }) => letters > 0}
+  const selected = Boolean(choice.letters);
+  const body = { ...choice, to: form.to, ...(form.to === 'topic' && { topic: form.topic.trim() }), ...(form.rate && !selected && { rate: Number(form.rate) }), ...(again && { again }) };
+  return html`<${PlanDialog} title="Redrive records from ${topic}" action="Redrive" inputs=${[body]} ready=${form.to !== 'topic' || Boolean(form.topic.trim())} worth=${hasRecords}
       run=${(dryRun) => post(path`/admin/dead-letters/${topic}/redrive`, body, { dry_run: dryRun })} onDone=${onDone} onClose=${onClose}
-      done=${({ redriven, failures }) => (failures ? `${plural(redriven, 'letter')} went back${failures.length ? `, ${plural(failures.length, 'letter')} could not: ${failures[0]}` : '.'}` : 'The letters are on their way back. You may close the page.')}
+      done=${({ redriven, failures }) => (failures ? `${plural(redriven, 'record')} redriven${failures.length ? `, ${plural(failures.length, 'record')} failed: ${failures[0]}` : '.'}` : 'Redrive started. It continues if you close this page.')}
       plan=${(plan) => html`<${RedrivePlan} plan=${plan} />`}>
     <div class="fields">
-      <${Field} label="To" kind="select" options=${PLACES} value=${form.to} onInput=${set('to')} name="to" />
+      <${Field} label="Destination" kind="select" options=${PLACES} value=${form.to} onInput=${set('to')} name="to" />
       ${form.to === 'topic' && html`<${Field} label="Topic" value=${form.topic} onInput=${set('topic')} required name="topic" />`}
-      ${!choice.letters && html`<${Field} label="Most a second" kind="number" min="1" placeholder="as fast as it goes" value=${form.rate} onInput=${set('rate')} name="rate" />`}
+      ${!selected && html`<${Field} label="Records per second" kind="number" min="1" placeholder="100" value=${form.rate} onInput=${set('rate')} name="rate" />`}
     </div>
-    ${!choice.letters && html`<label class="check"><input type="checkbox" checked=${again} onChange=${(event) => setAgain(event.currentTarget.checked)} />Also those that came back three times already</label>`}
+    ${!selected && html`<label class="check"><input type="checkbox" checked=${again} onChange=${(event) => setAgain(event.currentTarget.checked)} />Include records that have already been redriven three times</label>`}
   <//>`;
 }
 
-function RedrivePlan({ plan: { letters, counted_all: all, in_place: here, copies } }) {
+function RedrivePlan({ plan }) {
+  const { counted_all: all, in_place: inPlace, copies } = plan;
   return html`
-    <p><strong>${all ? '' : 'More than '}${plural(letters, 'letter')}</strong> would go back.</p>
-    ${here.map(({ group, letters: number }) => html`<p key=${group}>${plural(number, 'record')} to group ${group}, in place: nobody else sees them, and nothing is copied.</p>`)}
-    ${copies.map(({ topic, letters: number, read_by: readers }) => html`<p key=${topic}>${plural(number, 'copy', 'copies')} to ${topic}, with the same bytes${readers.length ? `, where ${readers.join(', ')} will read them` : ''}.</p>`)}`;
+    <p><strong>${all ? '' : 'More than '}${plural(total(plan), 'record')}</strong> will be redriven.</p>
+    ${inPlace.map((to) => html`<p key=${to.group}>${plural(total(to), 'record')} will be redelivered in place to group ${to.group}. Nothing is copied, and other groups are not affected.</p>`)}
+    ${copies.map((to) => html`<p key=${to.topic}>${plural(total(to), 'record')} will be copied unchanged to ${to.topic}${to.read_by.length ? `, which is consumed by ${to.read_by.join(', ')}` : ''}.</p>`)}`;
 }
 
-/** One answer is about as many as the node gets through in some seconds. */
+/** Each request is limited to the records that the broker can process in a few seconds, so it is repeated until it is complete. */
 async function discard(topic, choice, dryRun) {
-  let letters = 0;
+  let discarded = 0;
   for (;;) {
     const answer = await post(path`/admin/dead-letters/${topic}/discard`, choice, { dry_run: dryRun });
-    letters += answer.letters;
-    if (dryRun || answer.complete) return { ...answer, letters };
+    discarded += total(answer);
+    if (dryRun || answer.complete) return { ...answer, discarded };
   }
 }
 
 export function DiscardDialog({ topic, choice, onDone, onClose }) {
-  return html`<${PlanDialog} title="Discard letters of ${topic}" action="Discard" confirm=${topic} worth=${({ letters }) => letters > 0} onDone=${onDone} onClose=${onClose}
+  return html`<${PlanDialog} title="Discard records in ${topic}" action="Discard" confirm=${topic} worth=${({ discarded }) => discarded > 0} onDone=${onDone} onClose=${onClose}
     run=${(dryRun) => discard(topic, choice, dryRun)}
-    done=${({ letters }) => `${plural(letters, 'letter')} discarded.`}
-    plan=${({ letters, complete }) => html`<p><strong>${complete ? '' : 'More than '}${plural(letters, 'letter')}</strong> would count as settled: nobody gives them back any more. They stay readable until the topic's retention takes them.</p>`} />`;
+    done=${({ discarded }) => `${plural(discarded, 'record')} discarded.`}
+    plan=${({ discarded, complete }) => html`<p><strong>${complete ? '' : 'More than '}${plural(discarded, 'record')}</strong> will be marked as resolved without being redriven. Discarded records remain readable until retention deletes them.</p>`} />`;
 }

@@ -16,16 +16,16 @@ import { DiscardDialog, RedriveDialog } from './dead-letter-changes.js';
 import { groupLink, messagesHref } from './links.js';
 
 const LIMIT = 50;
-const STATES = [['open', 'Open'], ['all', 'All']];
+const STATES = [['open', 'Unresolved'], ['all', 'All']];
 const TONES = { open: 'warn', redriven: 'good', discarded: '', settled: '' };
 const lettersHref = (topic) => path`/console/dead-letters/${topic}`;
 const place = ({ partition, offset }) => `${partition}:${offset}`;
 
-/** The filter that finds the letters of one reason, as the node takes it. */
+/** The filter expression that matches the DLQ records with one failure reason. */
 const filterOf = ({ group, reason, error }) =>
   [['__dlq.errors.group', group], ['dlq.reason', reason], ['dlq.error', error]].filter(([, text]) => text).map(([header, text]) => `headers[${JSON.stringify(header)}] == ${JSON.stringify(text)}`).join(' && ');
 
-/** The letters of one topic: why records were given up, each letter beside its error, and the ways back and out. */
+/** One DLQ topic: the failure reasons, each record with its error, and the redrive and discard actions. */
 export default function DeadLetterPage({ params: { topic } }) {
   const [{ state = 'open', filter = '' }, setQuery] = useQuery();
   const [dialog, setDialog] = useState(null);
@@ -35,15 +35,15 @@ export default function DeadLetterPage({ params: { topic } }) {
   const [pages, setPages] = useState(1);
   const about = useLoad((signal) => get(path`/admin/dead-letters/${topic}`, {}, signal), [topic], { everyMs: 10_000 });
   const task = useLoad((signal) => get(path`/admin/dead-letters/${topic}/redrive`, {}, signal), [topic], { everyMs: 2_000 });
-  const letters = useLoad((signal) => pagesOf(topic, { state, filter }, pages, signal), [topic, state, filter, pages]);
-  if (!about.value) return html`<${Page}><${PageHead} title=${topic} />${about.error ? html`<${Failed} error=${about.error} retry=${about.reload} about=${{ list: 'topics', name: topic, href: lettersHref }} />` : html`<${Loading} what="Counting the letters" />`}<//>`;
+  const records = useLoad((signal) => pagesOf(topic, { state, filter }, pages, signal), [topic, state, filter, pages]);
+  if (!about.value) return html`<${Page}><${PageHead} title=${topic} />${about.error ? html`<${Failed} error=${about.error} retry=${about.reload} about=${{ list: 'topics', name: topic, href: lettersHref }} />` : html`<${Loading} what="Counting DLQ records" />`}<//>`;
   const { open, oldest_ms: oldest, reasons } = about.value;
   const choice = chosen.size ? { letters: [...chosen.values()].map(({ partition, offset }) => ({ partition, offset })) } : filter ? { filter } : { all: true };
-  const whose = chosen.size ? `${count(chosen.size)} chosen` : filter ? 'those found' : 'all';
-  const none = open === 0 ? 'No letter is open.' : '';
+  const whose = chosen.size ? `${count(chosen.size)} selected` : filter ? 'matching' : 'all';
+  const none = open === 0 ? 'There are no unresolved records.' : '';
   const done = () => {
     setChosen(new Map());
-    [about, task, letters].forEach(({ reload }) => reload());
+    [about, task, records].forEach(({ reload }) => reload());
   };
   const choose = (letter, yes) => {
     const next = new Map(chosen);
@@ -52,21 +52,21 @@ export default function DeadLetterPage({ params: { topic } }) {
     setChosen(next);
   };
   return html`<${Page}>
-    <${PageHead} title=${topic} about=${`${plural(open, 'open letter')}${oldest ? `, the oldest from ${ago(oldest)}` : ''}`}>
+    <${PageHead} title=${topic} about=${`${plural(open, 'unresolved record')}${oldest ? `, oldest written ${ago(oldest)}` : ''}`}>
       <${Link} class="button" href=${messagesHref(topic)}><${Icon} name="messages" />Messages<//>
       <${ChangeButton} needs=${mayChange} class="danger" reason=${none} onClick=${() => setDialog('discard')}>Discard ${whose}<//>
-      <${ChangeButton} needs=${{ cluster: 'ALTER' }} class="primary" reason=${noChange || none} onClick=${() => setDialog('redrive')}>Give ${whose} back<//>
+      <${ChangeButton} needs=${{ cluster: 'ALTER' }} class="primary" reason=${noChange || none} onClick=${() => setDialog('redrive')}>Redrive ${whose}<//>
     <//>
     <${Problem} error=${about.error} />
     <${Task} topic=${topic} task=${task.value} onChange=${done} />
-    ${reasons.length > 0 && html`<${Panel} title="Why they were given up"><${Table} bare label="Reasons" columns=${reasonColumns(filter, (next) => setQuery({ filter: next }))} rows=${reasons}
+    ${reasons.length > 0 && html`<${Panel} title="Failure reasons"><${Table} bare label="Reasons" columns=${reasonColumns(filter, (next) => setQuery({ filter: next }))} rows=${reasons}
       rowKey=${(reason) => filterOf(reason)} /><//>`}
-    <div class="bar"><${Choice} label="Which letters" options=${STATES} value=${state} onChange=${(next) => setQuery({ state: next === 'open' ? '' : next })} />
-      ${filter && html`<code class="cut">${filter}</code><button type="button" class="link" onClick=${() => setQuery({ filter: '' })}>Take the filter away</button>`}</div>
-    <${Loaded} from=${letters} what="Reading the letters">${({ found, next }) => (found.length === 0
-      ? html`<${Empty} icon="check" title="No letter here">${state === 'open' ? 'Every record that was given up is settled.' : 'Nothing was given up yet.'}<//>`
-      : html`<${Table} airy label="Letters" columns=${letterColumns(chosen, choose)} rows=${found} rowKey=${place} />
-        ${next && html`<div class="bar"><button type="button" onClick=${() => setPages(pages + 1)}>More letters</button></div>`}`)}<//>
+    <div class="bar"><${Choice} label="Record state" options=${STATES} value=${state} onChange=${(next) => setQuery({ state: next === 'open' ? '' : next })} />
+      ${filter && html`<code class="cut">${filter}</code><button type="button" class="link" onClick=${() => setQuery({ filter: '' })}>Clear filter</button>`}</div>
+    <${Loaded} from=${records} what="Loading DLQ records">${({ found, next }) => (found.length === 0
+      ? html`<${Empty} icon="check" title="No DLQ records to show">${state === 'open' ? 'No unresolved records were found.' : 'No records were found in this DLQ.'}<//>`
+      : html`<${Table} airy label="DLQ records" columns=${letterColumns(chosen, choose)} rows=${found} rowKey=${place} />
+        ${next && html`<div class="bar"><button type="button" onClick=${() => setPages(pages + 1)}>Load more</button></div>`}`)}<//>
     ${dialog === 'redrive' && html`<${RedriveDialog} topic=${topic} choice=${choice} onDone=${done} onClose=${() => setDialog(null)} />`}
     ${dialog === 'discard' && html`<${DiscardDialog} topic=${topic} choice=${choice} onDone=${done} onClose=${() => setDialog(null)} />`}
   <//>`;
@@ -75,7 +75,7 @@ export default function DeadLetterPage({ params: { topic } }) {
 async function pagesOf(topic, query, pages, signal) {
   const found = [];
   let next = {};
-  while (found.length < pages * LIMIT && next) { // An answer ends after a while, whether or not it has found enough.
+  while (found.length < pages * LIMIT && next) { // A request returns after a time limit, even if the page is not full.
     const answer = await get(path`/admin/dead-letters/${topic}/letters`, { ...query, ...next, limit: LIMIT }, signal);
     found.push(...answer.letters);
     next = answer.next;
@@ -85,27 +85,27 @@ async function pagesOf(topic, query, pages, signal) {
 
 const reasonColumns = (filter, onFilter) => [
   { key: 'reason', title: 'Reason', width: '150px', cell: ({ reason }) => html`<${Badge} tone="warn">${reason}<//>` },
-  { key: 'error', title: 'What the consumer said', cell: ({ error }) => error || html`<span class="quiet">nothing</span>` },
+  { key: 'error', title: 'Consumer error', cell: ({ error }) => error || html`<span class="quiet">none</span>` },
   { key: 'group', title: 'Group', spare: true, width: '190px', cell: ({ group }) => groupLink(group) },
-  { key: 'letters', title: 'Letters', number: true, width: '100px', cell: ({ letters }) => count(letters) },
+  { key: 'records', title: 'Records', number: true, width: '100px', cell: (reason) => count(reason.letters) },
   { key: 'show', title: 'Show', hidden: true, width: '80px', cell: (reason) => (filter === filterOf(reason)
     ? html`<span class="quiet">shown</span>` : html`<button type="button" class="link" onClick=${() => onFilter(filterOf(reason))}>Show</button>`) },
 ];
 
 const letterColumns = (chosen, choose) => [
-  { key: 'choose', title: 'Choose', hidden: true, width: '38px', cell: (letter) => letter.state === 'open' && html`<input type="checkbox" aria-label="Choose ${place(letter)}"
+  { key: 'choose', title: 'Select', hidden: true, width: '38px', cell: (letter) => letter.state === 'open' && html`<input type="checkbox" aria-label="Select ${place(letter)}"
     checked=${chosen.has(place(letter))} onChange=${(event) => choose(letter, event.currentTarget.checked)} />` },
   { key: 'record', title: 'Record', cell: ({ key, value, source }) => html`<div class="letter">
       <code>${key ? preview(key) : html`<span class="quiet">no key</span>`}</code><code class="payload-text">${value ? preview(value) : html`<span class="quiet">no value</span>`}</code>
       <small><${Link} href=${messagesHref(source.topic, { at: `${source.partition}:${source.offset}`, partitions: source.partition, mode: 'oldest', from: `offset:${source.offset}` })}>${source.topic}-${source.partition}, offset ${source.offset}<//></small></div>` },
   { key: 'error', title: 'Error', cell: ({ reason, error, message, member, deliveries, redrives }) => html`<div class="letter">
       <span><${Badge} tone="warn">${reason}<//> ${error || message}</span>
-      <small>after ${plural(deliveries, 'delivery', 'deliveries')}${member && ` by ${member}`}${redrives > 0 && `, came back ${plural(redrives, 'time')}`}</small></div>` },
-  { key: 'when', title: 'Given up', spare: true, width: '110px', cell: ({ written_ms: written, state }) => html`<span class="nowrap" title=${exactTime(written)}>${time(written)}</span>
-      ${state !== 'open' && html`<br /><${Badge} tone=${TONES[state]}>${state}<//>`}` },
+      <small>after ${plural(deliveries, 'delivery', 'deliveries')}${member && ` by ${member}`}${redrives > 0 && `, redriven ${plural(redrives, 'time')}`}</small></div>` },
+  { key: 'when', title: 'Failed at', spare: true, width: '110px', cell: ({ written_ms: written, state }) => html`<span class="nowrap" title=${exactTime(written)}>${time(written)}</span>
+      ${state !== 'open' && html`<br /><${Badge} tone=${TONES[state]}>${state === 'settled' ? 'resolved' : state}<//>`}` },
 ];
 
-/** The latest task that gives letters back: any node goes on with it, so that the page may be closed. */
+/** The latest redrive task. It runs in the cluster and survives a broker failure, so the page can be closed. */
 function Task({ topic, task, onChange }) {
   if (!task || task.state === 'none' || (task.state !== 'running' && Date.now() - task.ended_ms > 600_000)) return null;
   const cancel = async () => {
@@ -117,7 +117,7 @@ function Task({ topic, task, onChange }) {
     }
   };
   return html`<div class="ribbon ${task.state === 'failed' ? 'bad' : 'calm'}" role="status">${task.state === 'running' && html`<span class="spin" />`}
-    <span>${{ running: 'Letters are on their way back', done: 'Letters were given back', cancelled: 'Giving back was cancelled', failed: 'Giving back stopped' }[task.state]}:
-      ${' '}${count(task.redriven)} went${task.failed > 0 && `, ${count(task.failed)} could not`}.${task.message && ` ${task.message}`}</span>
+    <span>${{ running: 'Redrive in progress', done: 'Redrive complete', cancelled: 'Redrive canceled', failed: 'Redrive failed' }[task.state]}:
+      ${' '}${count(task.redriven)} redriven${task.failed > 0 && `, ${count(task.failed)} failed`}.${task.message && ` ${task.message}`}</span>
     ${task.state === 'running' && html`<${ChangeButton} needs=${{ topic: 'ALTER', of: topic }} onClick=${cancel}>Cancel<//>`}</div>`;
 }

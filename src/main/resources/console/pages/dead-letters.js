@@ -11,20 +11,20 @@ import { groupLink } from './links.js';
 
 const COLUMNS = [
   { key: 'topic', title: 'Topic', cell: ({ topic }) => html`<${Link} href=${path`/console/dead-letters/${topic}`}>${topic}<//>` },
-  { key: 'groups', title: 'Of groups', cell: ({ groups }) => groups.map((group, index) => html`${index > 0 && ', '}${groupLink(group)}`) },
-  { key: 'open', title: 'Open letters', number: true, width: '140px', about: 'Neither given back nor discarded', cell: ({ open }) => orUnknown(count, open) },
+  { key: 'groups', title: 'Groups', cell: ({ groups }) => groups.map((group, index) => html`${index > 0 && ', '}${groupLink(group)}`) },
+  { key: 'open', title: 'Unresolved records', number: true, width: '160px', about: 'Records that have not been redriven or discarded', cell: ({ open }) => orUnknown(count, open) },
 ];
 
-/** Topics with records that groups gave up. */
+/** All DLQ topics. */
 export default function DeadLettersPage() {
   const load = useLoad((signal) => get('/admin/dead-letters', {}, signal), [], { everyMs: 5_000 });
   const topics = load.value?.topics ?? [];
   const open = topics.reduce((sum, topic) => sum + (topic.open ?? 0), 0);
   return html`<${Page}>
-    <${PageHead} title="Dead letters" about=${load.value ? `${topics.some((topic) => topic.open === null) ? 'An unknown number of open letters' : plural(open, 'open letter')} in ${plural(topics.length, 'topic')}` : ' '} />
-    <${Loaded} from=${load} what="Counting the letters">${() => (topics.length === 0
-      ? html`<${Empty} icon="check" title="No group has a topic for dead letters">Records that consumers reject, or that are delivered too often, go there. Share groups name theirs with
+    <${PageHead} title="Dead-letter queues" about=${load.value ? `${topics.some((topic) => topic.open === null) ? 'An unknown number of unresolved records' : plural(open, 'unresolved record')} in ${plural(topics.length, 'topic')}` : ' '} />
+    <${Loaded} from=${load} what="Counting DLQ records">${() => (topics.length === 0
+      ? html`<${Empty} icon="check" title="No dead-letter queues">A dead-letter queue (DLQ) receives records that consumers reject or that reach the delivery limit. To give a share group a DLQ, set${' '}
           <code>errors.deadletterqueue.topic.name</code>.<//>`
-      : html`<${Table} label="Topics with dead letters" columns=${COLUMNS} rows=${topics} rowKey=${({ topic }) => topic} />`)}<//>
+      : html`<${Table} label="DLQ topics" columns=${COLUMNS} rows=${topics} rowKey=${({ topic }) => topic} />`)}<//>
   <//>`;
 }

@@ -14,7 +14,7 @@ import { ConfigureTopicsDialog } from './topics-changes.js';
 
 const SHOWN = 30;
 
-/** What each topic has of a directory, the largest first. */
+/** The size of each topic in a log directory, largest first. */
 function topicsOf(replicas) {
   const topics = new Map();
   for (const { topic, size_bytes: size } of replicas) {
@@ -24,7 +24,7 @@ function topicsOf(replicas) {
   return [...topics.values()].sort((one, other) => other.size - one.size);
 }
 
-/** A disk by topic, with the ways to make room there. Each is a plan first. */
+/** Disk usage by topic, with actions that free up space. Each action shows a plan first. */
 export function DiskTopics({ broker, place, replicas, onDone }) {
   const [dialog, setDialog] = useState(null);
   const several = useCluster((cluster) => cluster.brokers.length > 1);
@@ -36,22 +36,22 @@ export function DiskTopics({ broker, place, replicas, onDone }) {
   }, (failure) => toast(failure.message, { bad: true }));
   const columns = [
     { key: 'topic', title: 'Topic', cell: ({ topic }) => topicLink(topic) },
-    { key: 'size', title: 'Here', number: true, width: '100px', cell: ({ size }) => bytes(size) },
-    { key: 'share', title: 'Share', spare: true, width: '180px', cell: ({ topic, size }) => html`<${Meter} plain share=${size / all} label="Share of ${topic}" />` },
-    { key: 'room', title: 'Make room', hidden: true, width: '140px', cell: ({ topic }) => !topic.startsWith('__') && html`<${Menu} label="Make room" aria-label="Make room in ${topic}">${(close) => {
+    { key: 'size', title: 'Size', number: true, width: '100px', cell: ({ size }) => bytes(size) },
+    { key: 'share', title: 'Proportion', spare: true, width: '180px', cell: ({ topic, size }) => html`<${Meter} plain share=${size / all} label="Proportion used by ${topic}" />` },
+    { key: 'room', title: 'Actions', hidden: true, width: '160px', cell: ({ topic }) => !topic.startsWith('__') && html`<${Menu} label="Free up space" aria-label="Free up space in ${topic}">${(close) => {
       const item = (label, needs, open) => html`<${ChangeButton} class="item" needs=${needs} onClick=${() => { close(); open(); }}>${label}<//>`;
       return html`
-        ${item('Keep records for less time', { topic: 'ALTER_CONFIGS', of: topic }, () => setDialog({ what: 'keep', topic }))}
-        ${several && item('Move it to other brokers', { cluster: 'ALTER' }, () => move(topic))}
-        ${item('Delete its records', { topic: 'DELETE', of: topic }, () => setDialog({ what: 'empty', topic }))}
-        ${item('Delete the topic', { topic: 'DELETE', of: topic }, () => setDialog({ what: 'delete', topic }))}`;
+        ${item('Reduce retention', { topic: 'ALTER_CONFIGS', of: topic }, () => setDialog({ what: 'keep', topic }))}
+        ${several && item('Reassign to other brokers', { cluster: 'ALTER' }, () => move(topic))}
+        ${item('Delete records', { topic: 'DELETE', of: topic }, () => setDialog({ what: 'empty', topic }))}
+        ${item('Delete topic', { topic: 'DELETE', of: topic }, () => setDialog({ what: 'delete', topic }))}`;
     }}<//>` },
   ];
   const { what, topic, partitions } = dialog ?? {};
   const given = { topic, onDone, onClose: () => setDialog(null) };
   return html`
     <${Table} bare label="Topics in ${place}" columns=${columns} rows=${topics.slice(0, SHOWN)} rowKey=${(each) => each.topic} />
-    ${topics.length > SHOWN && html`<p class="inside quiet">and ${plural(topics.length - SHOWN, 'smaller one')}</p>`}
+    ${topics.length > SHOWN && html`<p class="inside quiet">and ${plural(topics.length - SHOWN, 'smaller topic')}</p>`}
     ${what === 'keep' && html`<${ConfigureTopicsDialog} topics=${[topic]} ...${given} />`}
     ${what === 'move' && html`<${ReassignDialog} partitions=${partitions} off=${broker} ...${given} />`}
     ${what === 'empty' && html`<${EmptyTopicDialog} ...${given} />`}

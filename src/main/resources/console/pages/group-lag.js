@@ -13,51 +13,51 @@ const DRAWN = 2;
 const COLOURS = ['--series-2', '--series-3'];
 
 const columns = (group, members) => [
-  { key: 'topic', title: 'Topic', sortable: true, cell: ({ topic }) => topicLink(topic) },
-  { key: 'partition', title: 'Part.', about: 'Partition', number: true, sortable: true, width: '80px', cell: (of) => partitionLink(of, of.partition) },
-  { key: 'committed', title: 'Position', spare: true, number: true, sortable: true, width: '120px', cell: ({ committed }) => count(committed) },
-  { key: 'end', title: 'End', spare: true, number: true, sortable: true, width: '120px', cell: ({ end }) => orUnknown(count, end) },
+  { key: 'topic', title: 'Topic', sortable: true, least: 180, cell: ({ topic }) => topicLink(topic) },
+  { key: 'partition', title: 'Partition', number: true, sortable: true, width: '96px', cell: (of) => partitionLink(of, of.partition) },
+  { key: 'committed', title: 'Committed offset', spare: true, number: true, sortable: true, width: '148px', cell: ({ committed }) => count(committed) },
+  { key: 'end', title: 'End offset', spare: true, number: true, sortable: true, width: '120px', cell: ({ end }) => orUnknown(count, end) },
   { key: 'lag', title: 'Lag', number: true, sortable: true, width: '170px', cell: (partition) => html`<${Lag} partition=${partition} />` },
-  { key: 'lag_ms', title: 'In time', number: true, sortable: true, width: '110px', cell: ({ lag, lag_ms: ms }) => (lag ? duration(ms) : '–') },
-  { key: 'since_commit_ms', title: 'Committed', spare: true, number: true, sortable: true, width: '130px', cell: ({ since_commit_ms: since }) => (since === null ? '–' : ago(Date.now() - since)) },
+  { key: 'lag_ms', title: 'Time lag', number: true, sortable: true, width: '110px', cell: ({ lag, lag_ms: ms }) => (lag ? duration(ms) : '–') },
+  { key: 'since_commit_ms', title: 'Last commit', spare: true, number: true, sortable: true, width: '130px', cell: ({ since_commit_ms: since }) => (since === null ? '–' : ago(Date.now() - since)) },
   { key: 'owner', title: 'Client', spare: true, cell: ({ owner }) => html`<${Member} group=${group} id=${owner} member=${members.get(owner)} />` },
 ];
 
-/** Who has a partition, by the names that people gave: client id and host. */
+/** The member that a partition is assigned to, by client ID and host. */
 function Member({ group, id, member }) {
-  if (!id) return html`<span class="quiet">nobody</span>`;
-  if (!member) return html`<span class="quiet" title=${id}>nobody: its member is gone</span>`;
-  return html`<span class="nowrap" title=${id}>${member.client || 'no name'} <span class="quiet"><${Place} group=${group} member=${member} /></span></span>`;
+  if (!id) return html`<span class="quiet">unassigned</span>`;
+  if (!member) return html`<span class="quiet" title=${id}>unassigned (member left)</span>`;
+  return html`<span class="nowrap" title=${id}>${member.client || 'no client ID'} <span class="quiet"><${Place} group=${group} member=${member} /></span></span>`;
 }
 
-/** Records that a consumer of committed records gets only when a transaction ends. They are no part of the lag. */
+/** Records that read_committed consumers receive only when a transaction ends. They do not count as lag. */
 export const heldBack = ({ unstable, committed, last_stable: stable }) => (committed !== null && committed <= stable ? unstable : 0);
 
 function Lag({ partition }) {
   const { lag, lost } = partition;
   const held = heldBack(partition);
   return html`<span class="bar">
-    ${lost > 0 && html`<${Badge} tone="bad" title="Retention has deleted records that were not consumed">lost records<//>`}
+    ${lost > 0 && html`<${Badge} tone="bad" title="Retention deleted records before they were consumed">data loss<//>`}
     ${held > 0 && html`<${Link} class="badge warn" href="/console/transactions"
-      title="Records behind an open transaction: consumers of committed records get them when it ends">${count(held)} held back<//>`}
+      title="Blocked by an open transaction: read_committed consumers receive these records when it ends">${count(held)} blocked<//>`}
     ${lag === null && partition.committed !== null ? 'unknown' : count(lag)}</span>`;
 }
 
-/** Lag over time, of all partitions together and of those with the most, and of each partition now. */
+/** A chart of the total lag and of the partitions with the most lag, and a table of the current lag by partition. */
 export function GroupLag({ group, points }) {
   const [sort, setSort] = useState({ by: 'lag', down: true });
   const most = [...group.partitions].sort((one, other) => (other.lag ?? 0) - (one.lag ?? 0)).slice(0, DRAWN).map(({ topic, partition }) => `${topic}-${partition}`);
   const chosen = JSON.stringify(group.partitions.length > 1 ? most : []);
   const series = useMemo(
     () => [
-      { label: 'all', values: points.map(({ total }) => total), color: '--series-1', fill: '--series-fill' },
+      { label: 'total', values: points.map(({ total }) => total), color: '--series-1', fill: '--series-fill' },
       ...JSON.parse(chosen).map((name, index) => ({ label: name, values: points.map(({ lags }) => lags.get(name) ?? null), color: COLOURS[index] })),
     ],
     [points, chosen],
   );
   const table = useMemo(() => columns(group, new Map(group.members.map((member) => [member.member, member]))), [group.state, group.members]);
   const times = useMemo(() => points.map(({ time_ms: ms }) => ms), [points]);
-  if (!group.partitions.length) return html`<${Empty} title="This group has no positions">A partition is shown here once a member has it or a position in it was committed.<//>`;
+  if (!group.partitions.length) return html`<${Empty} title="No committed offsets">A partition appears here when it is assigned to a member or has a committed offset.<//>`;
   return html`
     <${Panel} title=${html`Lag${times.length > 0 && html` since <time dateTime=${new Date(times[0]).toISOString()}>${time(times[0])}</time>`}`}><div class="inside"><${Chart} steps="whole" label="Lag" times=${times} series=${series} format=${count} /></div><//>
     <${Table} label="Partitions of the group" columns=${table} rows=${sorted(group.partitions, sort, table)} sort=${sort} onSort=${setSort}

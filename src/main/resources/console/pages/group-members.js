@@ -14,7 +14,7 @@ const SHOWN_PARTITIONS = 12;
 
 /** "orders 0, 1, 2 · payments 4" */
 function Assigned({ partitions }) {
-  if (!partitions.length) return html`<span class="quiet">nothing</span>`;
+  if (!partitions.length) return html`<span class="quiet">none</span>`;
   const topics = new Map();
   partitions.slice(0, SHOWN_PARTITIONS).forEach(({ topic, partition }) => topics.set(topic, [...(topics.get(topic) ?? []), partition]));
   const text = [...topics].map(([topic, numbers]) => `${topic} ${numbers.join(', ')}`).join(' · ');
@@ -22,24 +22,24 @@ function Assigned({ partitions }) {
   return html`<span title=${plural(partitions.length, 'partition')}>${text}${more > 0 && html`<span class="quiet"> and ${more} more</span>`}</span>`;
 }
 
-/** That a client has to wait because of a quota; nothing for whoever may not see the quotas. */
+/** Marks a throttled client. Renders nothing if the user is not authorized to view quotas. */
 function Throttled({ client, use }) {
   const held = (use ?? []).find((each) => client && each.client_id === client && each.wait_ms > 0);
   return held ? html` <${Link} href=${accessHref('quotas')}><${Badge} tone="warn" title="Quota: ${quotaLabel(held.quota)}">${waitText(held.wait_ms)}<//><//>` : null;
 }
 
-/** Who is in a group, and which partitions each one has. */
+/** The members of a group and their assigned partitions. */
 export function GroupMembers({ name, group }) {
   const use = useLoad((signal) => get('/admin/quotas/use', {}, signal), [], { everyMs: 5_000 }).value?.clients;
   const owned = new Map();
   group.partitions.forEach((partition) => partition.owner && owned.set(partition.owner, [...(owned.get(partition.owner) ?? []), partition]));
   const columns = [
-    { key: 'client', title: 'Client id', cell: ({ client, instance }) => html`<strong>${client || 'no name'}</strong><${Throttled} client=${client} use=${use} />${instance && html` <span class="quiet">instance ${instance}</span>`}` },
+    { key: 'client', title: 'Client ID', cell: ({ client, instance }) => html`<strong>${client || 'no client ID'}</strong><${Throttled} client=${client} use=${use} />${instance && html` <span class="quiet">instance ${instance}</span>`}` },
     { key: 'host', title: 'Host', width: '150px', cell: (member) => html`<${Place} group=${group} member=${member} />` },
-    { key: 'heard', title: 'Sign of life', number: true, width: '120px', cell: ({ since_heard_ms: since }) => (since === null ? '–' : ago(Date.now() - since)) },
-    { key: 'partitions', title: 'Partitions', cell: ({ member }) => html`<${Assigned} partitions=${owned.get(member) ?? []} />` },
-    { key: 'member', title: 'Member id', spare: true, width: '200px', cell: ({ member }) => html`<code class="quiet" title=${member}>${member.length > 24 ? `${member.slice(0, 10)}…${member.slice(-10)}` : member}</code>` },
+    { key: 'heard', title: 'Last heartbeat', number: true, width: '130px', cell: ({ since_heard_ms: since }) => (since === null ? '–' : ago(Date.now() - since)) },
+    { key: 'partitions', title: 'Assigned partitions', cell: ({ member }) => html`<${Assigned} partitions=${owned.get(member) ?? []} />` },
+    { key: 'member', title: 'Member ID', spare: true, width: '200px', cell: ({ member }) => html`<code class="quiet" title=${member}>${member.length > 24 ? `${member.slice(0, 10)}…${member.slice(-10)}` : member}</code>` },
   ];
-  if (!group.members.length) return html`<${Empty} title="Nobody is in this group">Its positions are kept; members that join go on from there.<//>`;
+  if (!group.members.length) return html`<${Empty} title="No active members">The committed offsets are retained, and new members resume from them.<//>`;
   return html`<${Table} airy label="Members of ${name}" columns=${columns} rows=${[...group.members].sort((one, other) => `${one.client} ${one.host}`.localeCompare(`${other.client} ${other.host}`))} rowKey=${({ member }) => member} />`;
 }

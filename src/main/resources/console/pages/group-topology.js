@@ -8,12 +8,12 @@ const HEIGHT = 30;
 const LINE = 18;
 const GAP = 14;
 
-/** Column of each part of a topology: behind whatever writes what it reads. */
+/** The column of each subtopology: to the right of every subtopology that writes to its input. */
 function columnsOf(parts) {
   const writers = new Map();
   parts.forEach((part) => part.repartition_sinks.forEach((topic) => writers.set(topic, [...(writers.get(topic) ?? []), part])));
   const columns = new Map(parts.map((part) => [part, 1]));
-  for (let round = 0; round < parts.length; round += 1) { // A longer way than through all parts is a loop.
+  for (let round = 0; round < parts.length; round += 1) { // A path longer than the number of subtopologies is a cycle.
     parts.forEach((part) => part.repartition_sources.flatMap((topic) => writers.get(topic) ?? []).forEach((writer) => {
       if (writer !== part) columns.set(part, Math.max(columns.get(part), columns.get(writer) + 2));
     }));
@@ -21,7 +21,7 @@ function columnsOf(parts) {
   return columns;
 }
 
-/** Boxes with their places, and lines between them: topics that are read, parts, topics that they write for each other, parts. */
+/** Positions the boxes for source topics, subtopologies and repartition topics, and the lines between them. */
 export function layout(parts) {
   const columns = columnsOf(parts);
   const boxes = new Map();
@@ -55,14 +55,14 @@ function curve([from, to]) {
   return `M${x1} ${middle(from)} C${x1 + bend} ${middle(from)} ${x2 - bend} ${middle(to)} ${x2} ${middle(to)}`;
 }
 
-/** A topology as a picture: from left to right goes what records go through. */
+/** A diagram of a topology. Records flow from left to right. */
 export function GroupTopology({ topology, tasks }) {
   const { boxes, lines, width, height } = layout(topology.parts);
   return html`<div class="topology" role="group" aria-label="Topology" tabindex="0"><div style=${`width:${width}px;height:${height}px`}>
     <svg width=${width} height=${height} aria-hidden="true">${lines.map((line) => html`<path d=${curve(line)} />`)}</svg>
     ${boxes.map(({ key, x, y, height: high, topic, part }) => html`<div key=${key} class=${part ? 'part' : 'topic'} style=${`left:${x}px;top:${y}px;width:${WIDTH}px;height:${high}px`}>
-      ${part ? html`<strong>Part ${part.id}</strong> <span class="quiet">${plural(tasks(part.id), 'task')}</span>
-        ${part.changelogs.map((changelog) => html`<div class="quiet" title="State, kept in ${changelog}">state ${topicLink(changelog)}</div>`)}` : topicLink(topic)}
+      ${part ? html`<strong>Subtopology ${part.id}</strong> <span class="quiet">${plural(tasks(part.id), 'task')}</span>
+        ${part.changelogs.map((changelog) => html`<div class="quiet" title="State store changelog: ${changelog}">changelog ${topicLink(changelog)}</div>`)}` : topicLink(topic)}
     </div>`)}
   </div></div>`;
 }

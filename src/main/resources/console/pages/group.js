@@ -21,7 +21,7 @@ const EVERY_MS = 2_000;
 const KEPT_POINTS = 900;
 const NONE = [];
 
-/** The columns that the coordinator remembers, as points like those that are made here. */
+/** Converts the coordinator's lag history from columns to points. */
 function pointsOf({ time_ms: times, lag, partitions }) {
   return times.map((ms, index) => ({
     time_ms: ms,
@@ -30,7 +30,7 @@ function pointsOf({ time_ms: times, lag, partitions }) {
   }));
 }
 
-/** What the coordinator remembers and, behind it, what was answered since the page was opened: {time_ms, total, lags by partition}. */
+/** The coordinator's lag history, followed by the samples taken since the page was opened: {time_ms, total, lags by partition}. */
 function useCourse(name, watch) {
   const course = useRef({ name, points: [] });
   const [, redraw] = useState(0);
@@ -50,7 +50,7 @@ function useCourse(name, watch) {
   }, [past.value, name, now]);
 }
 
-/** One group: how far it is behind and where, who is in it, and how it came to be as it is. */
+/** One group: its lag, members and rebalance history. */
 export default function GroupPage({ params: { group: name } }) {
   const [{ tab: asked }] = useQuery();
   const [dialog, setDialog] = useState('');
@@ -60,14 +60,14 @@ export default function GroupPage({ params: { group: name } }) {
   const group = watch.value;
   if (!group) return html`<${Page}><${PageHead} title=${name} />${watch.error ? html`<${Failed} error=${watch.error} retry=${watch.reload} about=${{ list: 'groups', name, href: groupHref }} />` : html`<${Loading} />`}<//>`;
   const shares = /share/i.test(group.type); // Its members share records, not partitions.
-  const streams = /streams/i.test(group.type); // The broker hands its tasks out.
+  const streams = /streams/i.test(group.type); // The broker assigns its tasks.
   const tab = partOf(asked, [shares ? 'shares' : 'lag', ...(streams ? ['tasks'] : []), 'members', 'history']);
   const members = group.members.length;
-  const busy = members ? `It has ${plural(members, 'member')}, which go on where they are: stop them first.` : '';
+  const busy = members ? `The group has ${plural(members, 'active member')}. Stop its consumers first.` : '';
   return html`<${Page}>
     <${PageHead} title=${name} about=${html`<span class="bar"><${GroupState} state=${group.state} /><span class="quiet">${group.type} protocol</span>
-      <${Link} href=${accessHref('rules', { type: 'GROUP', name })}>Who may use it<//></span>`}>
-      <${ChangeButton} needs=${{ group: 'READ', of: name }} onClick=${() => setDialog('reset')} reason=${busy || (group.partitions.length ? '' : 'It has no positions yet.')}>Reset positions<//>
+      <${Link} href=${accessHref('rules', { type: 'GROUP', name })}>ACLs<//></span>`}>
+      <${ChangeButton} needs=${{ group: 'READ', of: name }} onClick=${() => setDialog('reset')} reason=${busy || (group.partitions.length ? '' : 'The group has no committed offsets.')}>Reset offsets<//>
       <${ChangeButton} needs=${{ group: 'DELETE', of: name }} class="danger" onClick=${() => setDialog('delete')} reason=${busy}>Delete<//>
     <//>
     <${Problem} error=${watch.error} />
@@ -90,12 +90,12 @@ function Figures({ group }) {
   const heard = group.since_heard_ms;
   const held = group.partitions.reduce((sum, partition) => sum + heldBack(partition), 0);
   return html`<dl class="figures">
-    <${Figure} name="Lag" tone=${held ? 'warn' : ''} note=${held ? `and ${count(held)} behind an open transaction` : 'not consumed yet'}>${orUnknown(count, group.lag)}<//>
-    <${Figure} name="Lag in time" note="age of the oldest">${group.lag === 0 ? '0 s' : orUnknown(duration, group.lag_ms)}<//>
-    <${Figure} name="Members" note=${heard === null ? 'nobody is there' : `heard of ${ago(Date.now() - heard)}`}>${count(group.members.length)}<//>
+    <${Figure} name="Lag" tone=${held ? 'warn' : ''} note=${held ? `plus ${count(held)} blocked by an open transaction` : 'unconsumed records'}>${orUnknown(count, group.lag)}<//>
+    <${Figure} name="Time lag" note="oldest unconsumed record">${group.lag === 0 ? '0 s' : orUnknown(duration, group.lag_ms)}<//>
+    <${Figure} name="Members" note=${heard === null ? 'no active members' : `last heartbeat ${ago(Date.now() - heard)}`}>${count(group.members.length)}<//>
     <${Figure} name="Partitions" tone=${lost ? 'bad' : orphans ? 'warn' : ''}
-      note=${lost ? `${plural(lost, 'position')} behind retention` : orphans ? `${count(orphans)} without a member` : 'that it reads'}>${count(group.partitions.length)}<//>
-    <${Figure} name="Last commit" note="of any position">${group.since_commit_ms === null ? 'never' : ago(Date.now() - group.since_commit_ms)}<//>
-    <${Figure} name="Rebalances" note="as far as known">${count(group.rebalance_count)}<//>
+      note=${lost ? `${plural(lost, 'partition')} with data loss` : orphans ? `${count(orphans)} unassigned` : 'consumed by the group'}>${count(group.partitions.length)}<//>
+    <${Figure} name="Last commit" note="on any partition">${group.since_commit_ms === null ? 'never' : ago(Date.now() - group.since_commit_ms)}<//>
+    <${Figure} name="Rebalances" note="known to the coordinator">${count(group.rebalance_count)}<//>
   </dl>`;
 }

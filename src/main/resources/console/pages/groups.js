@@ -14,22 +14,22 @@ const PAGE_SIZE = 100;
 
 const TONES = { stable: 'good', empty: '', dead: 'bad' };
 
-/** A group that is neither stable nor without members is finding its way. */
+/** Any state other than stable, empty or dead is transitional. */
 export const GroupState = ({ state }) => html`<${Badge} tone=${TONES[state.toLowerCase()] ?? 'warn'}>${state}<//>`;
 
-/** Nearly all groups are of consumers; what else there is, as Kafka Connect's workers, is said. */
+/** The protocol type is shown only if it is not "consumer", such as for Kafka Connect workers. */
 const protocol = ({ type, protocol_type: of }) => (of && of !== 'consumer' ? `${type}, ${of}` : type);
 
 const COLUMNS = [
   { key: 'group', title: 'Group', sortable: true, least: 150, cell: ({ group_id: id }) => groupLink(id) },
   { key: 'state', title: 'State', spare: true, width: '190px', cell: ({ state }) => html`<${GroupState} state=${state} />` },
-  { key: 'protocol', title: 'Protocol', spare: true, width: '150px', about: 'How its members share the partitions', cell: protocol },
+  { key: 'protocol', title: 'Protocol', spare: true, width: '150px', about: 'The group protocol that assigns partitions to members', cell: protocol },
   { key: 'members', title: 'Members', spare: true, number: true, sortable: true, width: '110px', cell: ({ members }) => orUnknown(count, members) },
-  { key: 'lag', title: 'Lag', number: true, sortable: true, width: '96px', about: 'Records that are not consumed yet', cell: ({ lag }) => orUnknown(count, lag) },
-  { key: 'lag_ms', title: 'Behind', number: true, sortable: true, width: '112px', about: 'Age of the first record that is not consumed yet', cell: ({ lag, lag_ms: ms }) => (lag === 0 ? '–' : orUnknown(duration, ms)) },
+  { key: 'lag', title: 'Lag', number: true, sortable: true, width: '96px', about: 'Records that have not been consumed yet', cell: ({ lag }) => orUnknown(count, lag) },
+  { key: 'lag_ms', title: 'Time lag', number: true, sortable: true, width: '112px', about: 'Age of the oldest unconsumed record', cell: ({ lag, lag_ms: ms }) => (lag === 0 ? '–' : orUnknown(duration, ms)) },
 ];
 
-/** All groups; each coordinator says which it has. */
+/** All groups, as reported by their coordinators. */
 export default function GroupsPage() {
   const [{ search = '', sort = '', order = '' }, setQuery] = useQuery();
   const ask = async (page, signal) => {
@@ -37,7 +37,7 @@ export default function GroupsPage() {
     return { total: found.total, rows: found.groups, unanswered: found.unanswered };
   };
   const pages = usePages(ask, [search, sort, order], { pageSize: PAGE_SIZE, everyMs: 5_000 });
-  const about = pages.total === undefined ? ' ' : listed(pages, 'group') + (search ? ` with “${search}” in the name` : '');
+  const about = pages.total === undefined ? ' ' : listed(pages, 'group') + (search ? ` matching “${search}”` : '');
   return html`<${Page} fills>
     <${PageHead} title="Groups" about=${about} />
     <div class="bar"><${SearchBox} label="Search groups" value=${search} onSearch=${(text) => setQuery({ search: text })} /></div>
@@ -53,8 +53,8 @@ function List({ pages, search, sort, onSort }) {
   if (pages.total === 0) {
     if (pages.unanswered.length) return null;
     return search
-      ? html`<${Empty} title="No group has “${search}” in its name">Every part of a name is looked at, in capitals or not.<//>`
-      : html`<${Empty} title="There are no groups yet">A group is shown here as soon as a consumer with a group.id joins or commits.<//>`;
+      ? html`<${Empty} title="No groups match “${search}”">The search matches any part of a name and ignores case.<//>`
+      : html`<${Empty} title="No groups">A group appears here when a consumer with a group.id joins it or commits an offset.<//>`;
   }
   return html`<${VirtualTable} label="Groups" columns=${COLUMNS} pages=${pages} rowKey=${({ group_id: id }) => id} sort=${sort} onSort=${onSort} />`;
 }

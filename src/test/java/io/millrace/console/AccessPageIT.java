@@ -120,31 +120,31 @@ class AccessPageIT {
         browser.open("/console/access");
         browser.press("Create user");
         browser.type("dialog [name=user]", "ann");
-        browser.await("dialog .plan", "ann can log in then");
+        browser.await("dialog .plan", "ann will be able to authenticate");
         browser.press("Create user");
         String password = browser.await("dialog .secret code").getText();
         assertThat(browser.obstacles()).isEmpty();
 
-        browser.press("Give rights");
+        browser.press("Grant permissions");
         browser.type("dialog [name=topic]", "orders");
         browser.type("dialog [name=group]", "billing");
-        browser.await("dialog .plan", "ann may read group billing");
+        browser.await("dialog .plan", "Allow READ on group billing for ann");
         browser.screenshot("access-recipe");
-        browser.press("Give rights");
-        browser.await(".toast", "2 rules made");
+        browser.press("Grant permissions");
+        browser.await(".toast", "2 ACLs created");
         assertThat(read(password)).isEqualTo("three apples");
 
         browser.open("/console/access?tab=why&who=ann&name=orders");
-        browser.await("tr", "ann may read topic orders");
+        browser.await("tr", "Allow READ on topic orders for ann");
         browser.await("tr", "does not allow this");
         browser.screenshot("access-why");
 
         browser.open("/console/access");
-        browser.press("Change ann");
+        browser.press("Actions for ann");
         browser.press("Delete");
-        browser.await("dialog .plan", "2 rules go");
+        browser.await("dialog .plan", "2 ACLs will be deleted");
         browser.press("Delete user");
-        browser.await(".toast", "ann is deleted");
+        browser.await(".toast", "ann deleted");
         assertThatThrownBy(() -> read(password)).isInstanceOf(SaslAuthenticationException.class);
         assertThat(browser.complaints()).isEmpty();
     }
@@ -152,19 +152,19 @@ class AccessPageIT {
     @Test
     void whatLocksSomebodyOutSaysSoFirst() {
         browser.open("/console/access");
-        browser.press("Change admin");
+        browser.press("Actions for admin");
         browser.press("Delete");
 
-        browser.await("dialog .loss", "That is you");
+        browser.await("dialog .loss", "your own user");
         assertThat(browser.await("dialog button.primary").isEnabled()).isFalse();
         browser.press("Cancel");
 
         browser.open("/console/access?tab=rules");
-        browser.press("Add a rule");
+        browser.press("Create ACL");
         browser.type("dialog [name=who]", "User:*");
         browser.await("dialog [name=permission] option[value=DENY]").click();
         browser.type("dialog [name=name]", "topic-*");
-        browser.await("dialog .plan", "could no longer read topic topic-00000");
+        browser.await("dialog .plan", "will lose READ on topic topic-00000");
         assertThat(browser.obstacles()).isEmpty();
         browser.press("Cancel");
     }
@@ -196,9 +196,9 @@ class AccessPageIT {
         assertThat(browser.all("tbody tr").size()).isLessThan(100);
 
         browser.script("document.querySelector('td a').click(); return 1;"); // Its middle is beyond the column.
-        browser.await(".chip", "for Bob \"<b>O'Hara</b>\"");
+        browser.await(".chip", "Principal: Bob \"<b>O'Hara</b>\"");
         browser.type(".search input", "00042");
-        browser.await(".page-head", "1 rule");
+        browser.await(".page-head", "1 ACL");
         browser.open("/console/access");
         browser.await("td a", STRANGE);
     }
@@ -206,16 +206,16 @@ class AccessPageIT {
     @Test
     void aQuotaTakesUnitsAndNothingElseIsSavedForIt() {
         browser.open("/console/access?tab=quotas");
-        browser.press("Set a quota");
+        browser.press("Set quota");
         browser.type("dialog [name=user]", "busy");
         browser.type("dialog [name=producer_byte_rate]", "1 potato");
-        browser.await("dialog small.wrong", "This is no size, such as 5 MB.");
+        browser.await("dialog small.wrong", "Enter a size");
 
         browser.type("dialog [name=producer_byte_rate]", "1MB");
 
-        browser.await("dialog .plan li", "Writes 1 MB/s");
+        browser.await("dialog .plan li", "Produce rate 1 MB/s");
         browser.press("Save");
-        browser.await("td", "Writes 1 MB/s");
+        browser.await("td", "Produce rate 1 MB/s");
     }
 
     @Test

@@ -53,7 +53,7 @@ class ModulesIT {
                     m.duration(59999)               | 59 s
                     m.duration(1391000)             | 23 min
                     m.duration(391000)              | 6 min 31 s
-                    m.duration(-1)                  | for ever
+                    m.duration(-1)                  | forever
                     m.plural(1, 'partition')        | 1 partition
                     m.plural(2000, 'partition')     | 2,000 partitions
                     m.ago(1000, 13000)              | 12 s ago
@@ -140,8 +140,8 @@ class ModulesIT {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
                     [...m.valuesOf('a.ms=1, b=x, y, c unset, d set')].join('/') | a.ms,1/b,x, y/c,/d,
-                    m.eventOf({ class_uid: 6003, activity_name: 'Update', api: { operation: 'PATCH /admin/quotas' }, resources: [{ type: 'quota', name: 'user=ann, client-id=(default)' }], unmapped: {} }).on | ann with every client id
-                    m.eventOf({ class_uid: 3002, activity_name: 'Logon', status: 'Failure', user: { name: 'eve' } }).did | tried to log in
+                    m.eventOf({ class_uid: 6003, activity_name: 'Update', api: { operation: 'PATCH /admin/quotas' }, resources: [{ type: 'quota', name: 'user=ann, client-id=(default)' }], unmapped: {} }).on | ann with default client ID
+                    m.eventOf({ class_uid: 3002, activity_name: 'Logon', status: 'Failure', user: { name: 'eve' } }).did | tried to authenticate
                     """)
     void eventsOfTheAuditTrailAreToldInWords(String expression, String result) {
         assertThat(ask("audit.js", expression)).isEqualTo(result);
@@ -149,14 +149,14 @@ class ModulesIT {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-                    m.standstill({ state: 'Stable', lag: 5, lag_ms: 90000, since_commit_ms: 300000, members: [{ client: 'a', host: '/10.0.0.1', since_heard_ms: 40000 }] }) | It does not get on: 5 records wait, and nothing was committed for 5 min. There is no sign of life from a on 10.0.0.1: restart it.
-                    m.standstill({ state: 'Empty', lag: 1, lag_ms: 90000, since_commit_ms: 300000, members: [] }) | Nobody consumes: 1 record waits, and no consumer is in the group. Start its consumers again.
-                    m.standstill({ state: 'Stable', lag: 5, lag_ms: 90000, since_commit_ms: 3000, members: [] }) | ``
-                    m.standstill({ state: 'Empty', lag: 7, lag_ms: 90000, since_commit_ms: 300000, members: [], last_trouble: 'member a-48ef5bfa-ea14-4dd7-98d7-3193a6fe1d47 was not heard of for 45000 ms' }) | Nobody consumes: 7 records wait. The consumers were lost: member a was not heard of for 45 s. They may hang: restart them.
+                    m.stallReason({ state: 'Stable', lag: 5, lag_ms: 90000, since_commit_ms: 300000, members: [{ client: 'a', host: '/10.0.0.1', since_heard_ms: 40000 }] }) | The group is stalled: lag is 5 records, and it has not committed for 5 min. No recent heartbeat from a on 10.0.0.1. Restart it.
+                    m.stallReason({ state: 'Empty', lag: 1, lag_ms: 90000, since_commit_ms: 300000, members: [] }) | The group has no active members, and lag is 1 record. Start its consumers.
+                    m.stallReason({ state: 'Stable', lag: 5, lag_ms: 90000, since_commit_ms: 3000, members: [] }) | ``
+                    m.stallReason({ state: 'Empty', lag: 7, lag_ms: 90000, since_commit_ms: 300000, members: [], last_trouble: 'member a-48ef5bfa-ea14-4dd7-98d7-3193a6fe1d47 sent no heartbeat for 45000 ms' }) | The group has no active members, and lag is 7 records. Its consumers were lost: member a sent no heartbeat for 45 s. They may be hung. Restart them.
                     m.isSilent({ state: 'PreparingRebalance' }, { since_heard_ms: 40000 }) | false
                     """)
     void aGroupThatStandsStillSaysWhyFirst(String expression, String result) {
-        assertThat(ask("standstill.js", expression)).isEqualTo(result);
+        assertThat(ask("stall.js", expression)).isEqualTo(result);
     }
 
     @Test

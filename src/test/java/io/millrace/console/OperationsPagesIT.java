@@ -64,18 +64,18 @@ class OperationsPagesIT {
         browser.press(GROUP);
         browser.await(".figure", "Lag");
         browser.await("figure.chart .canvas canvas");
-        browser.press("Reset positions");
+        browser.press("Reset offsets");
         browser.await("dialog [name=to]");
         assertThat(browser.all("dialog .plan")).as("nothing is chosen yet").isEmpty();
-        browser.click("dialog [name=to] option", "The first record that is there");
-        browser.await("dialog .plan", "would be read again by the group");
+        browser.click("dialog [name=to] option", "Earliest offset");
+        browser.await("dialog .plan", "will be consumed again");
         assertThat(browser.await("dialog button.primary").isEnabled())
                 .as("without the name of the group")
                 .isFalse();
         browser.screenshot("group-reset");
         browser.type("dialog [name=confirm]", GROUP);
-        browser.press("Reset positions");
-        browser.await(".toast", "reset");
+        browser.press("Reset offsets");
+        browser.await(".toast", "Reset 1 offset of " + GROUP);
 
         assertThat(http.get("/admin/groups/" + GROUP + "/lag").body()).contains("\"committed_offset\":0");
         browser.awaitNo("dialog[open]");
@@ -119,9 +119,9 @@ class OperationsPagesIT {
             assertThat(sent).isDone();
 
             browser.open("/console/groups/" + GROUP);
-            browser.await(".figure", "1 behind an open transaction");
+            browser.await(".figure", "1 blocked by an open transaction");
             browser.screenshot("group-held-back");
-            browser.click("td .badge", "1 held back");
+            browser.click("td .badge", "1 blocked");
             browser.await("td", "left-open");
             browser.await("td", "a-shop from 127.0.0.1");
             assertThat(
@@ -156,17 +156,17 @@ class OperationsPagesIT {
         browser.press("Broker 1");
         browser.press("Verticle instances");
         browser.await("h2", "of the partition verticle");
-        browser.press("Change number");
+        browser.press("Change count");
         browser.type("dialog [name=instances]", Integer.toString(before + 1));
-        browser.await("dialog .plan", "would move");
-        browser.press("Set");
+        browser.await("dialog .plan", "will move");
+        browser.press("Save");
         browser.await("h2", before + 1 + " instances");
         browser.screenshot("broker-instances");
 
         browser.press("Log directories");
         browser.press("By partition");
         browser.await("td", "-0");
-        browser.press("Settings");
+        browser.press("Configuration");
         browser.await("td", "partition.instances");
     }
 
@@ -182,25 +182,25 @@ class OperationsPagesIT {
     void shiftsThePositionOfOnePartition() {
         abandon("shifted-page", "shifters", 2);
         browser.open("/console/groups/shifters");
-        browser.press("Reset positions");
+        browser.press("Reset offsets");
         browser.click("dialog [name=partition] option", "1");
-        browser.click("dialog [name=to] option", "So many records on, or back");
+        browser.click("dialog [name=to] option", "Shift by");
         browser.type("dialog [name=by]", "-3");
-        browser.await("dialog .plan", "1 position would move");
-        browser.await("dialog .plan td", "3 read again");
-        browser.click("dialog [name=to] option", "A time");
+        browser.await("dialog .plan", "1 offset will change");
+        browser.await("dialog .plan td", "3 consumed again");
+        browser.click("dialog [name=to] option", "Timestamp");
         assertThat(
                         browser.script(
                                 "const box = document.querySelector('dialog').getBoundingClientRect();"
                                         + "return document.querySelector('dialog [name=timestamp]').getBoundingClientRect().right < box.right"))
                 .as("the field of a time is within its dialog")
                 .isEqualTo(true);
-        browser.click("dialog [name=to] option", "So many records on, or back");
+        browser.click("dialog [name=to] option", "Shift by");
         browser.type("dialog [name=by]", "-3");
-        browser.await("dialog .plan td", "3 read again");
+        browser.await("dialog .plan td", "3 consumed again");
         browser.type("dialog [name=confirm]", "shifters");
-        browser.press("Reset positions");
-        browser.await(".toast", "1 position of shifters");
+        browser.press("Reset offsets");
+        browser.await(".toast", "1 offset of shifters");
 
         assertThat(http.get("/admin/groups/shifters/lag").json().getLong("lag")).isEqualTo(3);
     }
@@ -216,7 +216,7 @@ class OperationsPagesIT {
         browser.screenshot("alerts");
         assertThat(browser.obstacles()).isEmpty();
         browser.click("[aria-label=Alerts] tr:has(a[href$=left-alone]) .menu button");
-        browser.click(".sheet .item", "For an hour");
+        browser.click(".sheet .item", "For 1 hour");
 
         browser.await("[aria-label='Muted alerts'] td", "left-alone");
         browser.open("/");

@@ -64,19 +64,19 @@ class QueuePagesIT {
         browser.await("td", "forms-0, offset 4");
         assertThat(browser.obstacles()).isEmpty();
 
-        browser.click("input[aria-label='Choose 0:0']");
-        browser.press("Give 1 chosen back");
-        browser.await("dialog .plan", "1 letter");
-        browser.press("Give back");
-        browser.await(".toast", "went back");
-        browser.await(".page-head", "2 open letters");
+        browser.click("input[aria-label='Select 0:0']");
+        browser.press("Redrive 1 selected");
+        browser.await("dialog .plan", "1 record will be redriven");
+        browser.press("Redrive");
+        browser.await(".toast", "1 record redriven");
+        browser.await(".page-head", "2 unresolved records");
 
         browser.press("Discard all");
-        browser.await("dialog .plan", "2 letters");
+        browser.await("dialog .plan", "2 records");
         browser.type("dialog input", LETTERS);
         browser.press("Discard");
-        browser.await(".toast", "2 letters discarded");
-        browser.await(".state", "No letter here");
+        browser.await(".toast", "2 records discarded");
+        browser.await(".state", "No unresolved records");
         browser.screenshot("dead-letters");
     }
 }
