@@ -75,7 +75,7 @@ public final class Millrace implements AutoCloseable {
     public void createTopic(String name, int partitions) {
         if (!name.matches("[a-zA-Z0-9._-]+")) {
             throw new IllegalArgumentException(
-                    "A topic's name has letters, digits, '.', '_' and '-' only, and this one is '" + name + "'.");
+                    "Invalid topic name '" + name + "': only letters, digits, '.', '_' and '-' are allowed.");
         }
         post("/admin/topics", "{\"topic_name\":\"" + name + "\",\"partitions_count\":" + partitions + "}");
     }
@@ -92,12 +92,13 @@ public final class Millrace implements AutoCloseable {
             }
             if (request.getResponseCode() >= HttpURLConnection.HTTP_BAD_REQUEST) {
                 try (InputStream problem = request.getErrorStream()) {
-                    throw new IllegalStateException("Millrace refused " + json + ": "
+                    throw new IllegalStateException("Millrace rejected the request " + json + ": "
                             + new String(problem.readAllBytes(), StandardCharsets.UTF_8));
                 }
             }
         } catch (IOException lost) {
-            throw new UncheckedIOException("Millrace does not answer at " + httpUrl() + ". It logged:\n" + log(), lost);
+            throw new UncheckedIOException(
+                    "Millrace did not respond at " + httpUrl() + ". Broker log:\n" + log(), lost);
         }
     }
 

@@ -54,8 +54,8 @@ public final class MillraceExtension
         Millrace node = latest;
         if (node == null) {
             throw new IllegalStateException(
-                    "The Millrace node starts before the first test and ends after the last one;"
-                            + " the extension's field needs @RegisterExtension.");
+                    "The Millrace broker is not running. It starts before the first test and stops after the last"
+                            + " one. Annotate the extension field with @RegisterExtension.");
         }
         return node;
     }

@@ -45,7 +45,8 @@ final class NodeJar {
     static NodeJar find(Path home) throws IOException {
         URL packed = NodeJar.class.getResource(PACKED);
         if (packed == null || !packed.getProtocol().equals("jar")) {
-            throw new FileNotFoundException("the node is not with this class; it is in the jar of millrace-junit");
+            throw new FileNotFoundException(
+                    "the broker jar was not found on the class path; it is bundled in the millrace-junit jar");
         }
         Path cache;
         try {

@@ -54,7 +54,7 @@ final class NodeProcess {
                 throw failed;
             }
         } catch (IOException failed) {
-            throw new UncheckedIOException("Millrace cannot be started: " + failed, failed);
+            throw new UncheckedIOException("Failed to start Millrace: " + failed, failed);
         } catch (InterruptedException interrupted) {
             throw interrupted();
         }
@@ -89,9 +89,9 @@ final class NodeProcess {
                 line = Files.readString(home.resolve("ready"));
             }
             if (!line.endsWith("\n")) {
-                String what = ended ? "ended with exit code " + process.exitValue() : "is not ready after two minutes";
+                String what = ended ? "exited with code " + process.exitValue() : "was not ready within two minutes";
                 process.destroyForcibly().waitFor();
-                throw new IllegalStateException("Millrace " + what + ". It said:\n" + log());
+                throw new IllegalStateException("Millrace " + what + ". Broker log:\n" + log());
             }
             return line;
         } catch (IOException | InterruptedException given) {
@@ -106,7 +106,7 @@ final class NodeProcess {
         String all = String.join(
                 ",", addresses.results().map(found -> found.group(1)).toList());
         if (all.isEmpty()) {
-            throw new IllegalStateException("This node has no address for " + protocol + ": " + ready);
+            throw new IllegalStateException("The broker has no " + protocol + " listener: " + ready);
         }
         return all;
     }
@@ -121,7 +121,7 @@ final class NodeProcess {
             process = launch();
             ready = awaitReady();
         } catch (IOException failed) {
-            throw new UncheckedIOException("Millrace cannot be started again: " + failed, failed);
+            throw new UncheckedIOException("Failed to restart Millrace: " + failed, failed);
         } catch (InterruptedException interrupted) {
             throw interrupted();
         }
@@ -143,7 +143,7 @@ final class NodeProcess {
             file.readFully(last);
             return new String(last, StandardCharsets.UTF_8);
         } catch (IOException gone) {
-            return "(no log: " + gone.getMessage() + ")";
+            return "(log unavailable: " + gone.getMessage() + ")";
         }
     }
 
@@ -155,7 +155,8 @@ final class NodeProcess {
             }
             remove(home);
         } catch (IOException failed) {
-            throw new UncheckedIOException("The folder " + home + " of a Millrace node is left: " + failed, failed);
+            throw new UncheckedIOException(
+                    "Failed to delete the Millrace broker directory " + home + ": " + failed, failed);
         } catch (InterruptedException interrupted) {
             process.destroyForcibly();
             throw interrupted();
@@ -164,7 +165,7 @@ final class NodeProcess {
 
     private static IllegalStateException interrupted() {
         Thread.currentThread().interrupt();
-        return new IllegalStateException("interrupted while waiting for a Millrace node");
+        return new IllegalStateException("Interrupted while waiting for the Millrace broker");
     }
 
     private static void remove(Path directory) throws IOException {

@@ -66,7 +66,7 @@ public final class CommandRunner {
                 console,
                 starter,
                 (request, cluster) -> {
-                    throw CommandFailure.failed("This program restores no nodes.");
+                    throw CommandFailure.failed("The restore command is not available in this program.");
                 },
                 clock);
     }
@@ -77,7 +77,7 @@ public final class CommandRunner {
         commands.put("restore", () -> new RestoreCommand(console, restorer));
         commands.put("dev-cluster", () -> new DevClusterCommand(console, clock));
         commands.put("cluster", () -> ClusterCommand.withSubcommands(console, clock));
-        commands.put("node", () -> NodeCommand.withSubcommands(console));
+        commands.put("broker", () -> NodeCommand.withSubcommands(console));
         commands.put("partition", () -> PartitionCommand.withSubcommands(console));
         commands.put("topic", () -> TopicCommand.withSubcommands(console));
         commands.put("table", () -> TableCommand.withSubcommands(console));
@@ -106,7 +106,7 @@ public final class CommandRunner {
         return exitCode;
     }
 
-    private CommandLine commandLine(String... args) {
+    CommandLine commandLine(String... args) {
         CommandLine line = new CommandLine(root);
         // Only the named command is registered: the others' classes need not be loaded, which start-up time feels, and
         // have no logger
@@ -152,8 +152,8 @@ public final class CommandRunner {
         }
         Optional<LogLevel> level = LogLevel.of(name);
         if (level.isEmpty()) {
-            console.note("millrace: " + LogSettings.LEVEL_VARIABLE + "=" + name
-                    + " is not a log level and is ignored; use error, warn, info, debug or trace.");
+            console.note("millrace: Ignoring invalid log level " + LogSettings.LEVEL_VARIABLE + "=" + name
+                    + ". Valid levels: error, warn, info, debug, trace.");
         }
         return level;
     }
@@ -172,7 +172,7 @@ public final class CommandRunner {
             CommandSpec command = e.getCommandLine().getCommandSpec();
             return unmatched.isUnknownOption()
                     ? "Unknown option " + first + "." + otherPort(first, command)
-                    : "'" + first + "' is not expected here." + expected(command);
+                    : "Unexpected argument '" + first + "'." + expected(command);
         }
         return String.valueOf(e.getMessage()).replace("option option", "option");
     }
@@ -180,21 +180,22 @@ public final class CommandRunner {
     /** Most commands ask the port for Kafka clients, some that for HTTP. */
     private static String otherPort(String option, CommandSpec command) {
         if (option.matches("-b|--bootstrap-server(=.*)?") && command.findOption("--http") != null) {
-            return " This command asks the HTTP port of a node: --http host:port.";
+            return " This command connects to a broker's HTTP port. Use --http host:port.";
         }
         return option.matches("--http(=.*)?") && command.findOption("--bootstrap-server") != null
-                ? " This command asks the port for Kafka clients: --bootstrap-server host:port."
+                ? " This command connects to a broker's Kafka port. Use --bootstrap-server host:port."
                 : "";
     }
 
     private static String expected(CommandSpec command) {
         if (!command.subcommands().isEmpty()) {
-            return " There are: " + String.join(", ", command.subcommands().keySet()) + ".";
+            return " Available commands: "
+                    + String.join(", ", command.subcommands().keySet()) + ".";
         }
         String words = command.positionalParameters().stream()
                 .map(PositionalParamSpec::paramLabel)
                 .collect(Collectors.joining(" "));
-        return words.isEmpty() ? " The command takes options only." : " The command takes: " + words + ", and options.";
+        return words.isEmpty() ? " This command accepts only options." : " Expected arguments: " + words + ".";
     }
 
     private int failed(Exception e, CommandSpec command) {

@@ -14,8 +14,8 @@ import picocli.CommandLine.Spec;
         name = "millrace",
         versionProvider = VersionCommand.Provider.class,
         synopsisSubcommandLabel = "COMMAND",
-        description = "A log broker that any Kafka client can talk to, and the commands to work with one.",
-        footer = {"", "Run 'millrace COMMAND --help' for the options of a command."})
+        description = "A Kafka-compatible log broker and its command-line tools.",
+        footer = {"", "Run 'millrace COMMAND --help' for more information on a command."})
 final class RootCommand implements Runnable {
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -24,25 +24,26 @@ final class RootCommand implements Runnable {
             names = {"-h", "--help"},
             usageHelp = true,
             scope = ScopeType.INHERIT,
-            description = "Show this help.")
+            description = "Show this help and exit.")
     @SuppressWarnings("UnusedVariable") // Picocli acts on the option itself.
     private boolean help;
 
     @Option(
             names = {"-V", "--version"},
             versionHelp = true,
-            description = "Print the version, as 'millrace version' does.")
+            description = "Print the version and exit.")
     @SuppressWarnings("UnusedVariable") // Picocli acts on the option itself.
     private boolean version;
 
-    @Option(names = "--debug", scope = ScopeType.INHERIT, description = "Show the stack trace when the command fails.")
+    @Option(names = "--debug", scope = ScopeType.INHERIT, description = "Print the stack trace if the command fails.")
     private boolean debug;
 
     @Option(
             names = "--log-level",
             paramLabel = "level",
             scope = ScopeType.INHERIT,
-            description = "error, warn, info, debug or trace; also the environment variable MILLRACE_LOG_LEVEL.")
+            description = "Log level: error, warn, info, debug or trace. Overrides the environment variable"
+                    + " MILLRACE_LOG_LEVEL.")
     private Optional<LogLevel> logLevel = Optional.empty();
 
     boolean debug() {
@@ -55,6 +56,6 @@ final class RootCommand implements Runnable {
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "Which command?");
+        throw new ParameterException(spec.commandLine(), "Missing command.");
     }
 }

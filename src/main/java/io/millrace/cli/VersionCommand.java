@@ -8,7 +8,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.IVersionProvider;
 
 /** Prints the versions that matter in a bug report. */
-@Command(name = "version", description = "Print the version of Millrace and of the Java it runs on.")
+@Command(name = "version", description = "Print the Millrace and Java versions.")
 final class VersionCommand implements Callable<Integer> {
     private final Console console;
 

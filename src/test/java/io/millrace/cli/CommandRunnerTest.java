@@ -99,7 +99,7 @@ class CommandRunnerTest {
 
         assertThat(exitCode).isEqualTo(ExitCode.USAGE);
         assertThat(captured.err())
-                .startsWith("millrace: 'delte' is not expected here.")
+                .startsWith("millrace: Unexpected argument 'delte'.")
                 .contains("topic delete");
     }
 
@@ -121,7 +121,7 @@ class CommandRunnerTest {
 
         assertThat(exitCode).isEqualTo(ExitCode.FAILED);
         assertThat(captured.err())
-                .contains("No broker answered at " + address)
+                .contains("Cannot connect to a broker at " + address)
                 .contains("bin/millrace start", "/ready")
                 .doesNotContain("\tat ");
     }

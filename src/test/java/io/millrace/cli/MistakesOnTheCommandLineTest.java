@@ -96,19 +96,19 @@ class MistakesOnTheCommandLineTest {
             topic describe orders             | Topic orders does not exist at 127.0.0.1:
             topic describe orders             | Did you mean 'Orders'?
             topic delete Order --yes          | Did you mean 'Orders'?
-            topic describe 7 Orders           | 'millrace topic list' shows what there is
-            topic list Orders                 | 'Orders' is not expected here. The command takes options only.
+            topic describe 7 Orders           | Run 'millrace topic list'
+            topic list Orders                 | Unexpected argument 'Orders'. This command accepts only options.
             topic list --http 127.0.0.1:8080  | --bootstrap-server host:port
-            topic alter Orders retention.ms=1 | The command takes: topic, and options.
+            topic alter Orders retention.ms=1 | Expected arguments: topic.
             group describe billings           | Group billings does not exist at 127.0.0.1:
             group describe Billing            | Did you mean 'billing'?
             group reset-offsets BILLING --to earliest | Did you mean 'billing'?
-            user delete Ann                   | There is no user Ann. Did you mean 'ann'?
-            user password bob                 | There is no user bob. 'millrace user list' shows all.
-            acl grant ann topic read Orders   | as in: ann read topic orders
-            acl grant ann write group billing | Nobody can write a group. There are: read,
-            acl nonsense                      | There are: grant
-            dead-letter list                  | This command asks the HTTP port of a node: --http host:port.
+            user delete Ann                   | User Ann does not exist. Did you mean 'ann'?
+            user password bob                 | User bob does not exist. Run 'millrace user list'
+            acl grant ann topic read Orders   | example: ann read topic orders
+            acl grant ann write group billing | write does not apply to a group. Valid operations: read,
+            acl nonsense                      | Available commands: grant
+            dead-letter list                  | HTTP port. Use --http host:port.
             """)
     void saysWhatIsWrongAndWhatToDo(String words, String sentence) {
         int exitCode = run(words.split(" "));
@@ -119,9 +119,9 @@ class MistakesOnTheCommandLineTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            group history nope          | Group nope does not exist. 'millrace group list' shows what there is.
+            group history nope          | Group nope does not exist. Run 'millrace group list'
             dead-letter show orders     | There is no topic 'orders'. GET /topics lists them.
-            topic list                  | This command asks the port for Kafka clients: --bootstrap-server host:port.
+            topic list                  | Kafka port. Use --bootstrap-server host:port.
             """)
     void saysTheSameOverHttp(String words, String sentence) {
         int exitCode = runWith(List.of("--http", node.http().uri().getAuthority()), words.split(" "));
@@ -133,7 +133,7 @@ class MistakesOnTheCommandLineTest {
     @Test
     void saysWhenThereIsNothingToList() {
         assertThat(run("acl", "list", "Ann")).isEqualTo(ExitCode.OK);
-        assertThat(console.err()).contains("There are no access rules for User:Ann.");
+        assertThat(console.err()).contains("No ACLs found for User:Ann.");
     }
 
     @Test

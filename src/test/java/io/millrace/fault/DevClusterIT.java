@@ -97,7 +97,8 @@ class DevClusterIT {
                 ChildProcess cluster = run()) {
             assertThat(cluster.awaitExit(STOP_PATIENCE)).isEqualTo(1);
             assertThat(cluster.stderr())
-                    .contains("node 3| millrace: ", taken.getLocalPort() + " (port in use)", "did not start");
+                    .contains(
+                            "node 3| millrace: ", taken.getLocalPort() + " (port in use)", "a broker failed to start");
         }
     }
 

@@ -56,7 +56,7 @@ class HangingTransactionIT {
                         "what was behind it is shown",
                         () -> assertThat(CommittedReader.read(session.bootstrap(), topic, 1))
                                 .containsExactly("v0", "v1", "v2", "v0", "v1"));
-                assertThat(run(node, "find-hanging")).contains("No transaction hangs");
+                assertThat(run(node, "find-hanging")).contains("No hanging transactions");
             }
         }
     }

@@ -48,14 +48,14 @@ class LostMajorityIT {
 
             ChildProcess doubtful = FatJarNode.run(home, "cluster", "recover", "--data", data, "--lost", "1");
             assertThat(doubtful.awaitExit(Await.PATIENCE)).isEqualTo(1);
-            assertThat(doubtful.story()).contains("nodes 2, 3 are the majority of nodes 1, 2, 3");
+            assertThat(doubtful.story()).contains("brokers 2, 3 are a majority of brokers 1, 2, 3");
             ChildProcess recover =
                     FatJarNode.run(home, "cluster", "recover", "--data", data, "--lost", "1, 2", "--yes");
             assertThat(recover.awaitExit(Await.PATIENCE)).isZero();
             assertThat(recover.story())
-                    .contains("1 partition begin")
+                    .contains("1 partition will be empty")
                     .contains("single-0")
-                    .doesNotContain("may lack");
+                    .doesNotContain("may lose records");
             cluster.start(3, 1, 2);
 
             cluster.awaitInSync("orders");

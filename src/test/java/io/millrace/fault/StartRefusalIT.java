@@ -98,7 +98,7 @@ class StartRefusalIT {
 
         try (ChildProcess node = ChildProcess.start("a damaged node", command)) {
             assertThat(node.awaitExit(PATIENCE)).isEqualTo(FAILED);
-            assertThat(node.story()).contains("the program is damaged", "ClassFormatError");
+            assertThat(node.story()).contains("the installation is corrupt", "ClassFormatError");
         }
     }
 

@@ -51,7 +51,7 @@ class GroupCommandsIT {
                 () -> succeed(broker, "group", "list", "--state", "empty").contains(group));
         assertThat(succeed(broker, "group", "describe", group, "--lag"))
                 .containsPattern(topic + " +0 +4 +5 +1 +[0-9]+ +-")
-                .contains("Lag in all: 1 record");
+                .contains("Total lag: 1 record");
         String plan = succeed(broker, "group", "reset-offsets", group, "--to", "earliest");
         assertThat(plan).containsPattern(topic + " +0 +4 +0").contains("Nothing was changed");
         assertThat(succeed(broker, "group", "describe", group)).containsPattern(topic + " +0 +4");
@@ -75,7 +75,7 @@ class GroupCommandsIT {
 
         assertThat(shown).contains("member-of-a-test", "/127.0.0.1", topic + "-0," + topic + "-1");
         assertThat(refused.awaitExit(ClientSession.PATIENCE)).isEqualTo(1);
-        assertThat(refused.stderr()).contains(group, "has members").doesNotContain("\tat ");
+        assertThat(refused.stderr()).contains(group, "has active members").doesNotContain("\tat ");
         refused.close();
     }
 
@@ -124,7 +124,7 @@ class GroupCommandsIT {
             String plain = succeed(broker, "group", "reset-offsets", group, "--to", "earliest", "--execute");
 
             assertThat(plain).containsPattern(orders + " +0 +5 +0").containsPattern(between.name() + " +0");
-            assertThat(plain).contains("Moved 2 offsets", "--state delete");
+            assertThat(plain).contains("Reset 2 offsets", "--state delete");
             assertThat(admin.listTopics().names().get()).contains(between.name(), counts.name());
             assertThat(succeed(
                             broker,
@@ -138,13 +138,13 @@ class GroupCommandsIT {
                             "--keep-topic",
                             counts.name()))
                     .contains(
-                            "To be deleted for good: " + between.name() + ".",
-                            "hidden from you: " + between.name() + ".");
+                            "permanently deleted: " + between.name() + ".",
+                            "not visible to you: " + between.name() + ".");
             String done = succeed(
                     broker, "group", "reset-offsets", group, "--to", "earliest", "--state", "delete", "--execute");
             assertThat(done)
                     .contains(
-                            "Moved 1 offset",
+                            "Reset 1 offset",
                             "Deleted 2 internal topics",
                             "cleanUp()",
                             "another application: " + foreign.name());

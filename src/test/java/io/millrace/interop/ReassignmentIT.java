@@ -82,18 +82,20 @@ class ReassignmentIT {
         awaitReplicas(3);
         Await.until(
                 "the command knows that it is over",
-                () -> millrace("partition", "reassign", "moving").contains("throttle of topic moving is off"));
+                () -> millrace("partition", "reassign", "moving")
+                        .contains("Removed the replication throttle of topic moving"));
         awaitThrottles("");
         assertThat(millrace("partition", "reassign", "moving", "--replicas", "3", "--yes"))
-                .contains("Nothing to move");
+                .contains("Nothing to reassign");
 
         cluster.node(1).process().kill();
         awaitGone(1);
         assertThat(millrace("partition", "reassign", "moving", "--replicas", "3,1", "--throttle", "50MB", "--yes"))
                 .as("a node that is away keeps nobody from beginning")
-                .contains("Node 1 is away", "52428800 bytes a second");
+                .contains("Broker 1 is down", "52428800 bytes per second");
         awaitThrottles("0:3 0:1 52428800 52428800");
-        assertThat(millrace("partition", "reassign", "moving", "--cancel")).contains("throttle of topic moving is off");
+        assertThat(millrace("partition", "reassign", "moving", "--cancel"))
+                .contains("Removed the replication throttle of topic moving");
         awaitThrottles("");
     }
 

@@ -71,7 +71,7 @@ class RestoreIT {
                 assertThat(restore(home, node))
                         .contains("which were on disks alone: orders.")
                         .contains("Empty, because nothing of them is in the store: later, passing.")
-                        .contains("The node can be started.");
+                        .contains("Restore complete");
                 node.start();
 
                 check(node, end);
@@ -100,7 +100,7 @@ class RestoreIT {
                 silence(store);
 
                 assertThat(restore(home, cluster.node(1))).contains("has the nodes [1, 2, 3]");
-                assertThat(restore(home, cluster.node(2))).contains("can be started");
+                assertThat(restore(home, cluster.node(2))).contains("Restore complete");
                 cluster.start(1, 2, 3); // The third copies everything from the others, and says what they do not have.
 
                 assertThat(cluster.node(3).process().story()).contains("alone-0 had no copy on any other node");

@@ -163,12 +163,12 @@ class RolesIT {
             assertThat(command.stderr().lines())
                     .singleElement()
                     .asString()
-                    .contains("The broker refused: ", "millrace acl explain");
+                    .contains("The broker rejected the request: ", "millrace acl explain");
         }
         Files.writeString(settings, Files.readString(settings).replace(PASSWORD, "another"));
         try (ChildProcess command = FatJarNode.run(home, "topic", "list", "--command-config", settings.toString())) {
             assertThat(command.awaitExit(Duration.ofMinutes(1))).isEqualTo(1);
-            assertThat(command.stderr()).startsWith("millrace: The broker refused the login: ");
+            assertThat(command.stderr()).startsWith("millrace: The broker rejected the credentials: ");
         }
     }
 

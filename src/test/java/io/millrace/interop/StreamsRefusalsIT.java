@@ -126,7 +126,7 @@ class StreamsRefusalsIT {
         try (ChildProcess tasks =
                 FatJarNode.run(Path.of("."), "group", "tasks", group, "--bootstrap-server", broker.bootstrap())) {
             assertThat(tasks.awaitExit(ClientSession.PATIENCE)).isZero();
-            assertThat(tasks.stdout()).contains("before these topics exist: " + group + "-nowhere");
+            assertThat(tasks.stdout()).contains("source topics exist: " + group + "-nowhere");
         }
     }
 

@@ -334,9 +334,9 @@ class TieringIT {
         assertThat(shown.getJsonArray("partitions").getJsonObject(0).getMap())
                 .containsEntry("store_end_offset", 416)
                 .containsEntry("disk_start_offset", 312);
-        try (ChildProcess command = FatJarNode.run(node.logDir(), "topic", "store", "shown", "--http", node.http())) {
+        try (ChildProcess command = FatJarNode.run(node.logDir(), "topic", "storage", "shown", "--http", node.http())) {
             assertThat(command.awaitExit(Await.PATIENCE)).isZero();
-            assertThat(command.story()).contains("has 4.2 MB in 4 objects", "on disks from", "312");
+            assertThat(command.story()).contains("has 4.2 MB in 4 objects", "local start", "312");
         }
     }
 

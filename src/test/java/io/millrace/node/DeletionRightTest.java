@@ -22,7 +22,7 @@ class DeletionRightTest {
             run(broker, "topic", "create", "orders");
             run(broker, "acl", "grant", "ANONYMOUS", "delete", "topic", "orders");
 
-            assertThat(run(broker, "topic", "describe", "orders")).doesNotContain("Topic orders, id");
+            assertThat(run(broker, "topic", "describe", "orders")).doesNotContain("Topic orders, ID");
             assertThat(run(broker, "topic", "delete", "orders", "--yes")).contains("Deleted topic orders.");
         }
     }

@@ -298,16 +298,16 @@ class HttpDeadLettersTest {
         assertThat(command("dead-letter", "redrive", "dlq.cli", "0:0")).contains("group cli, in place", "--execute");
         assertThat(letters("cli", "")).hasSize(3);
         assertThat(command("dead-letter", "redrive", "dlq.cli", "0:0", "--execute"))
-                .contains("1 letter back");
-        assertThat(command("dead-letter", "discard", "dlq.cli", "--all")).contains("2 letters would be discarded");
+                .contains("Redrove 1 record");
+        assertThat(command("dead-letter", "discard", "dlq.cli", "--all")).contains("2 records would be discarded");
         assertThat(command("dead-letter", "discard", "dlq.cli", "--all", "--execute"))
-                .contains("Discarded 2 letters");
+                .contains("Discarded 2 records");
         assertThat(letters("cli", "")).isEmpty();
         for (String change : List.of("redrive", "discard")) {
             assertThat(command("dead-letter", change, "dlq.cli", "--all", "--execute"))
-                    .contains("no open letter of dlq.cli");
+                    .contains("no unresolved records in dlq.cli");
         }
-        assertThat(command("dead-letter", "cancel", "dlq.cli")).contains("Nobody has redriven");
+        assertThat(command("dead-letter", "cancel", "dlq.cli")).contains("No redrive has been started");
     }
 
     /** What holds for a record is what is set when it is given up, not when it was delivered. */

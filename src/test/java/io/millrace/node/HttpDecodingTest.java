@@ -333,9 +333,8 @@ class HttpDecodingTest {
         CapturedConsole wrong = command(1, lines, produce);
         CapturedConsole read = command(0, "", "consume", "typed", "--decode", "--print", "key");
 
-        assertThat(early.err()).contains("Subject typed-value has no schema to encode by.");
-        assertThat(wrong.err())
-                .contains("{\"id\":\"x\"} cannot be written.", "at id", "Nothing from this record on was produced.");
+        assertThat(early.err()).contains("Subject typed-value has no schema");
+        assertThat(wrong.err()).contains("cannot serialize {\"id\":\"x\"}", "at id", "were not produced");
         assertThat(read.out().lines())
                 .containsExactly("k1\t{\"id\":1,\"customer\":{\"id\":\"c1\"},\"note\":null}", "k2\tnull");
     }

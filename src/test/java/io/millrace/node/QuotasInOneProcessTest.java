@@ -210,14 +210,14 @@ class QuotasInOneProcessTest {
     @Test
     void commandsSetListAndDeleteQuotas() {
         assertThat(run("quota", "set", "--client-id", "app", "--user", "<default>", "producer_byte_rate=1000"))
-                .contains("Set for client-id app, user <default>: producer_byte_rate=1000");
+                .contains("quotas of client-id app, user <default>: producer_byte_rate=1000");
         assertThat(run("quota", "list")).containsPattern("client-id app, user <default> +producer_byte_rate +1000");
         assertThat(run("quota", "delete", "--client-id", "app", "--user", "<default>"))
                 .contains("Deleted");
         assertThat(run("quota", "list")).doesNotContain("client-id app");
-        assertThat(run("quota", "delete", "--client-id", "app")).contains("There are no quotas for client-id app");
+        assertThat(run("quota", "delete", "--client-id", "app")).contains("No quotas found for client-id app");
         assertThat(run("quota", "set", "--client-id", "app", "producer_byte_rate"))
-                .contains("is not QUOTA=RATE");
-        assertThat(run("quota", "set", "producer_byte_rate=1")).contains("Whose quota?");
+                .contains("Expected QUOTA=RATE");
+        assertThat(run("quota", "set", "producer_byte_rate=1")).contains("Specify a quota entity");
     }
 }

@@ -44,28 +44,28 @@ class RolesInOneProcessTest {
     void aRoleIsGivenExplainedTakenAwayAndDeleted() {
         assertThat(run("acl", "grant", "role:analyst", "read", "topic", "orders-*"))
                 .contains("Role:analyst may read topic orders-*.")
-                .contains("Nobody has this role yet. Give it with: millrace role grant analyst USER");
+                .contains("no members yet", "millrace role grant analyst USER");
         assertThat(run("role", "grant", "analyst", "ann", "group:ops")).contains("Group:ops has the role analyst.");
 
         assertThat(run("acl", "grant", "role:analyst", "read", "topic", "orders-*"))
-                .doesNotContain("Nobody has");
+                .doesNotContain("no members yet");
         assertThat(run("role", "list")).containsPattern("analyst +1 +Group:ops, User:ann");
         assertThat(run("acl", "list", "ann")).isEqualToIgnoringNewLines("User:ann has the role analyst");
         assertThat(run("acl", "explain", "bob", "read", "topic", "orders-1", "--group", "ops"))
-                .contains("Yes: User:bob may read topic orders-1")
+                .contains("Allowed: User:bob may read topic orders-1")
                 .contains("Role:analyst may READ topics that begin with orders-, and Group:ops has this role");
-        assertThat(run("acl", "explain", "bob", "read", "topic", "orders-1")).contains("No: User:bob may not");
+        assertThat(run("acl", "explain", "bob", "read", "topic", "orders-1")).contains("Denied: User:bob may not");
 
         assertThat(run("role", "revoke", "role:analyst", "ann", "bob"))
-                .contains("Taken away: User:ann has the role analyst.")
+                .contains("Revoked: User:ann has the role analyst.")
                 .contains("User:bob did not have the role analyst.");
         assertThat(run("role", "delete", "analyst"))
-                .contains("1 member (Group:ops), with 1 access rule:")
+                .contains("1 member (Group:ops)", "1 ACL:")
                 .contains("Nothing was changed");
         assertThat(broker.http().get("/admin/roles").json().getInteger("total")).isEqualTo(1);
         assertThat(run("role", "delete", "analyst", "--yes")).contains("Deleted role analyst.");
-        assertThat(run("role", "list")).contains("There are no roles.");
-        assertThat(run("acl", "list")).contains("There are no access rules.");
+        assertThat(run("role", "list")).contains("No roles found");
+        assertThat(run("acl", "list")).contains("No ACLs found");
     }
 
     @Test
@@ -75,10 +75,10 @@ class RolesInOneProcessTest {
 
         assertThat(run("user", "delete", "zoe"))
                 .contains("Deleted user zoe.")
-                .contains("Its access rules and roles (1) stay");
-        assertThat(run("role", "revoke", "painter", "zoe")).contains("Taken away");
+                .contains("role memberships (1) were kept");
+        assertThat(run("role", "revoke", "painter", "zoe")).contains("Revoked");
         run("user", "create", "zoe");
-        assertThat(run("user", "delete", "zoe")).doesNotContain("stay");
+        assertThat(run("user", "delete", "zoe")).doesNotContain("were kept");
     }
 
     @Test
@@ -86,7 +86,7 @@ class RolesInOneProcessTest {
         assertThat(run("role", "grant", "analyst", "role:other")).contains("'Role:other' can have no role");
         assertThat(run("role", "grant", "analyst", "user:*")).contains("Make the rules for User:* instead");
         assertThat(run("role", "grant", "analyst")).contains("Missing required parameter");
-        assertThat(run("role", "delete", "nobody's")).contains("There is no role nobody's.");
+        assertThat(run("role", "delete", "nobody's")).contains("Role nobody's does not exist.");
         assertThat(run("acl", "grant", "ann", "all", "user", "Role:analyst", "--deny"))
                 .contains("Somebody has a role or has not");
     }

@@ -94,7 +94,7 @@ class RestoreChecksTest {
         Path directory = newDirectory();
 
         assertThat(restore(directory)).isEqualTo(1);
-        assertThat(output()).contains("Missing in the bucket", partition + ", ", "--allow-missing");
+        assertThat(output()).contains("Missing from the bucket", partition + ", ", "--allow-missing");
         assertThat(directory).doesNotExist();
 
         assertThat(restore(directory, "--allow-missing")).as(console.err()).isZero();

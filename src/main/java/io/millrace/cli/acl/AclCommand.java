@@ -8,10 +8,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** Group of the commands about access rules. */
-@Command(
-        name = "acl",
-        synopsisSubcommandLabel = "COMMAND",
-        description = "Say who may do what: grant, revoke, list and explain access rules.")
+@Command(name = "acl", synopsisSubcommandLabel = "COMMAND", description = "Manage access control lists (ACLs).")
 public final class AclCommand implements Runnable {
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -26,6 +23,6 @@ public final class AclCommand implements Runnable {
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "Which acl command?");
+        throw new ParameterException(spec.commandLine(), "Missing acl subcommand.");
     }
 }

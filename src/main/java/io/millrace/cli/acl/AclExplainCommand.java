@@ -35,7 +35,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "explain",
         description = {
-            "Say whether somebody may do something, and why.",
+            "Check whether a principal is authorized for an operation, and show why.",
             "  millrace acl explain ann write topic orders"
         })
 final class AclExplainCommand implements Callable<Integer> {
@@ -51,13 +51,14 @@ final class AclExplainCommand implements Callable<Integer> {
             names = "--host",
             paramLabel = "address",
             defaultValue = "127.0.0.1",
-            description = "Address that the client comes from. Default: ${DEFAULT-VALUE}.")
+            description = "IP address that the client connects from. Default: ${DEFAULT-VALUE}.")
     private String host = "127.0.0.1";
 
     @Option(
             names = "--group",
             paramLabel = "name",
-            description = "A group that the login of this user brings; repeatable.")
+            description = "Group that the user belongs to when authenticated, for example through an OAuth token."
+                    + " Repeatable.")
     private Set<String> groups = Set.of();
 
     AclExplainCommand(Console console) {
@@ -68,7 +69,7 @@ final class AclExplainCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException, ExecutionException {
         ResourcePattern asked = subject.pattern();
         if (asked.patternType() == PatternType.PREFIXED) {
-            throw CommandFailure.usage("Ask about one name, not about all that begin with " + asked.name() + ".");
+            throw CommandFailure.usage("Specify a single resource name, not the prefix " + asked.name() + "*.");
         }
         try (Admin admin = client.admin()) {
             List<AccessRule> rules = admin.describeAcls(AclBindingFilter.ANY).values().get().stream()
@@ -87,7 +88,7 @@ final class AclExplainCommand implements Callable<Integer> {
     }
 
     private void say(Verdict verdict, ResourcePattern asked, Caller caller, Roles roles) {
-        console.line((verdict.allowed() ? "Yes: " : "No: ") + subject.principal()
+        console.line((verdict.allowed() ? "Allowed: " : "Denied: ") + subject.principal()
                 + (verdict.allowed() ? " may " : " may not ") + AclWords.word(subject.operation()) + " "
                 + AclWords.word(asked.resourceType()) + " " + asked.name() + " from " + host + ".");
         console.line(reason(verdict));
@@ -100,11 +101,11 @@ final class AclExplainCommand implements Callable<Integer> {
 
     private String reason(Verdict verdict) {
         return switch (verdict.reason()) {
-            case SUPER_USER -> "It is one of super.users, whom no rule keeps from anything.";
-            case RULE -> verdict.allowed() ? "Allowed by:" : "Refused by:";
+            case SUPER_USER -> "The principal is listed in super.users, so ACLs do not apply.";
+            case RULE -> verdict.allowed() ? "Allowed by:" : "Denied by:";
             case NO_RULES ->
-                "There is no rule about it, and then allow.everyone.if.no.acl.found=" + verdict.allowed() + " decides.";
-            case NO_MATCH -> "None of the rules about it allows this:";
+                "The resource has no ACLs, so allow.everyone.if.no.acl.found=" + verdict.allowed() + " applies.";
+            case NO_MATCH -> "None of the ACLs on the resource allows this operation:";
         };
     }
 

@@ -27,7 +27,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "grant",
         description = {
-            "Allow somebody something.",
+            "Add an ACL that allows or denies an operation on a resource.",
             "  millrace acl grant ann read topic orders",
             "  millrace acl grant ann read group 'billing-*'"
         })
@@ -40,14 +40,15 @@ final class AclGrantCommand implements Callable<Integer> {
     @Mixin
     private AclSubject subject = new AclSubject();
 
-    @Option(names = "--deny", description = "Refuse it instead, whatever other rules allow.")
+    @Option(names = "--deny", description = "Deny the operation instead. A deny ACL takes precedence over allow ACLs.")
     private boolean deny;
 
     @Option(
             names = "--host",
             paramLabel = "address",
             defaultValue = "*",
-            description = "Only from this address, or from a range such as 10.0.0.0/8.")
+            description =
+                    "Apply the ACL only to this IP address or CIDR range, such as 10.0.0.0/8. Default: all hosts.")
     private String host = "*";
 
     AclGrantCommand(Console console) {
@@ -86,7 +87,7 @@ final class AclGrantCommand implements Callable<Integer> {
                 AccessControlEntryFilter.ANY);
         if (admin.describeAcls(members).values().get().isEmpty()) {
             String role = subject.principal().substring(Roles.principal("").length());
-            console.note("Nobody has this role yet. Give it with: millrace role grant " + role + " USER");
+            console.note("This role has no members yet. Assign it with: millrace role grant " + role + " USER");
         }
     }
 }

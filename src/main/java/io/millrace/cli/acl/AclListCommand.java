@@ -21,14 +21,14 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** Lists access rules, one a line. */
-@Command(name = "list", description = "List access rules: all, or those for one user.")
+@Command(name = "list", description = "List all ACLs, or the ACLs of one principal.")
 final class AclListCommand implements Callable<Integer> {
     private final Console console;
 
     @Mixin
     private ClientOptions client = new ClientOptions();
 
-    @Parameters(paramLabel = "who", arity = "0..1", description = "Name of a user, or type:name.")
+    @Parameters(paramLabel = "principal", arity = "0..1", description = "User name, or a principal as type:name.")
     private @Nullable String who;
 
     AclListCommand(Console console) {
@@ -48,9 +48,9 @@ final class AclListCommand implements Callable<Integer> {
             if (rules.isEmpty()) {
                 console.note(
                         who == null
-                                ? "There are no access rules. Make one with: millrace acl grant USER read topic NAME"
-                                : "There are no access rules for " + PrincipalWords.read(who)
-                                        + ". 'millrace acl list' shows all; letter case counts.");
+                                ? "No ACLs found. Add one with: millrace acl grant USER read topic NAME"
+                                : "No ACLs found for " + PrincipalWords.read(who)
+                                        + ". Principal names are case-sensitive. Run 'millrace acl list' to list all ACLs.");
             }
             rules.forEach(rule -> console.line(AclWords.sentence(rule)));
         }

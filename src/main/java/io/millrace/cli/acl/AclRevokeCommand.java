@@ -20,7 +20,7 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "revoke",
         description = {
-            "Remove rules: those about exactly this operation and name.",
+            "Remove the ACLs that exactly match a principal, operation and resource.",
             "  millrace acl revoke ann read topic orders"
         })
 final class AclRevokeCommand implements Callable<Integer> {
@@ -46,9 +46,9 @@ final class AclRevokeCommand implements Callable<Integer> {
                     admin.deleteAcls(List.of(filter)).all().get();
             if (removed.isEmpty()) {
                 throw CommandFailure.failed(
-                        "There is no such rule, so nothing was removed. 'millrace acl list' shows all.");
+                        "No matching ACL found. Nothing was removed. Run 'millrace acl list' to list all ACLs.");
             }
-            removed.forEach(rule -> console.note("Removed: " + AclWords.sentence(rule) + "."));
+            removed.forEach(rule -> console.note("Removed ACL: " + AclWords.sentence(rule) + "."));
         }
         return ExitCode.OK;
     }

@@ -6,16 +6,22 @@ import picocli.CommandLine.Parameters;
 
 /** Who, what and with what: the words that most commands about access rules begin with. Confined to its command. */
 final class AclSubject {
-    @Parameters(index = "0", paramLabel = "who", description = "Name of a user, or type:name; 'User:*' is everybody.")
+    @Parameters(
+            index = "0",
+            paramLabel = "principal",
+            description = "User name, or a principal as type:name. 'User:*' matches all users.")
     private String who = "";
 
     @Parameters(
             index = "1",
             paramLabel = "operation",
-            description = "read, write, create, delete, alter, describe, ... or all.")
+            description = "Operation, such as read, write, create, delete, alter, describe or all.")
     private String operation = "";
 
-    @Parameters(index = "2", paramLabel = "kind", description = "topic, group, cluster, transactional-id, ...")
+    @Parameters(
+            index = "2",
+            paramLabel = "resource-type",
+            description = "Resource type: topic, group, cluster, transactional-id, delegation-token or user.")
     private String kind = "";
 
     @Parameters(
@@ -23,7 +29,8 @@ final class AclSubject {
             paramLabel = "name",
             arity = "0..1",
             defaultValue = "",
-            description = "Name; '*' for all, 'orders-*' for those that begin so. The cluster needs none.")
+            description =
+                    "Resource name. Use '*' for all resources or 'orders-*' for a prefix. Omit it for the cluster.")
     private String name = "";
 
     String principal() {

@@ -17,17 +17,19 @@ import org.apache.kafka.common.resource.ResourceType;
 
 /** The words of the commands about access rules, and what they stand for in Kafka's requests. Stateless. */
 final class AclWords {
-    private static final String ORDER = " The words are who, operation, kind and name, as in: ann read topic orders";
+    private static final String ORDER =
+            " The argument order is principal, operation, resource type and name, for example: ann read"
+                    + " topic orders";
 
     private AclWords() {}
 
     static AclOperation operation(String word) {
         AclOperation operation = AclOperation.fromString(word.replace('-', '_').toUpperCase(Locale.ROOT));
         if (operation.isUnknown() || operation == AclOperation.ANY) {
-            throw CommandFailure.usage(
-                    "There is no operation '" + word + "'. There are: read, write, create, delete, alter,"
-                            + " describe, describe-configs, alter-configs, cluster-action, idempotent-write, create-tokens,"
-                            + " describe-tokens, two-phase-commit, all." + ORDER);
+            throw CommandFailure.usage("Unknown operation '" + word
+                    + "'. Valid operations: read, write, create, delete, alter, describe, describe-configs,"
+                    + " alter-configs, cluster-action, idempotent-write, create-tokens, describe-tokens,"
+                    + " two-phase-commit, all." + ORDER);
         }
         return operation;
     }
@@ -35,8 +37,8 @@ final class AclWords {
     static ResourceType type(String word) {
         ResourceType type = ResourceType.fromString(word.replace('-', '_').toUpperCase(Locale.ROOT));
         if (type.isUnknown() || type == ResourceType.ANY) {
-            throw CommandFailure.usage("There is no kind of resource '" + word
-                    + "'. There are: topic, group, cluster, transactional-id, delegation-token, user." + ORDER);
+            throw CommandFailure.usage("Unknown resource type '" + word
+                    + "'. Valid types: topic, group, cluster, transactional-id, delegation-token, user." + ORDER);
         }
         return type;
     }
@@ -50,8 +52,8 @@ final class AclWords {
                     .filter(each -> (possible & each.bit()) != 0)
                     .map(AclWords::word)
                     .collect(Collectors.joining(", "));
-            throw CommandFailure.usage(
-                    "Nobody can " + word(operation) + " a " + word(type) + ". There are: " + known + ", all.");
+            throw CommandFailure.usage("Operation " + word(operation) + " does not apply to a " + word(type)
+                    + ". Valid operations: " + known + ", all.");
         }
     }
 
@@ -62,8 +64,8 @@ final class AclWords {
             return new ResourcePattern(type, Resource.CLUSTER_NAME, PatternType.LITERAL);
         }
         if (name.isEmpty()) {
-            throw CommandFailure.usage("Which " + kind + "? Name it, or write '*' for every " + kind
-                    + ", or 'orders-*' for those that begin so.");
+            throw CommandFailure.usage("Missing " + kind + " name. Specify a name, '*' for every " + kind
+                    + ", or a prefix such as 'orders-*'.");
         }
         return name.length() > 1 && name.endsWith("*")
                 ? new ResourcePattern(type, name.substring(0, name.length() - 1), PatternType.PREFIXED)

@@ -27,8 +27,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "bench",
         description = {
-            "Measure a broker with producers, a consumer, or both at once.",
-            "Latency is from a record's turn to its acknowledgement or, for both, to its arrival at the consumer."
+            "Run a load test with producers, a consumer, or both.",
+            "Latency is measured from a record's scheduled send time to its acknowledgment. In 'both'"
+                    + " mode, end-to-end latency is also measured at the consumer."
         })
 public final class BenchCommand implements Callable<Integer> {
     /** What the load is made of. */
@@ -51,7 +52,7 @@ public final class BenchCommand implements Callable<Integer> {
     @Mixin
     private ProducerOptions producing = new ProducerOptions();
 
-    @Parameters(index = "0", paramLabel = "mode", description = "produce, consume or both.")
+    @Parameters(index = "0", paramLabel = "mode", description = "Workload: produce, consume or both.")
     private Mode mode = Mode.PRODUCE;
 
     @Parameters(index = "1", paramLabel = "topic", description = "Name of the topic.")
@@ -60,35 +61,45 @@ public final class BenchCommand implements Callable<Integer> {
     @Option(
             names = {"-n", "--records"},
             paramLabel = "n",
-            description = "Stop after so many records.")
+            description = "Stop after this many records.")
     private Optional<Long> records = Optional.empty();
 
     @Option(
             names = {"-d", "--duration"},
             paramLabel = "seconds",
-            description = "Stop after so long. Default: 10; with --records, no limit.")
+            description = "Stop after this many seconds. Default: 10, or unlimited with --records.")
     private Optional<Double> duration = Optional.empty();
 
     @Option(
             names = "--size",
             paramLabel = "bytes",
             defaultValue = "100",
-            description = "Size of a value. Default: 100.")
+            description = "Record value size in bytes. Default: 100.")
     private int valueBytes = 100;
 
-    @Option(names = "--rate", paramLabel = "n", description = "Records a second of all producers. Default: no limit.")
+    @Option(
+            names = "--rate",
+            paramLabel = "n",
+            description = "Target rate in records per second, across all producers. Default: unlimited.")
     private Optional<Double> recordsPerSecond = Optional.empty();
 
-    @Option(names = "--producers", paramLabel = "n", defaultValue = "1", description = "Producers. Default: 1.")
+    @Option(
+            names = "--producers",
+            paramLabel = "n",
+            defaultValue = "1",
+            description = "Number of producers. Default: 1.")
     private int producerCount = 1;
 
-    @Option(names = "--create", paramLabel = "partitions", description = "Create the topic first, if it is not there.")
+    @Option(
+            names = "--create",
+            paramLabel = "partitions",
+            description = "Create the topic with this many partitions if it does not exist.")
     private Optional<Integer> createPartitions = Optional.empty();
 
     @Option(
             names = {"-c", "--config"},
             paramLabel = "key=value",
-            description = "Setting of the topic that --create creates; repeatable.")
+            description = "Config for the topic created by --create. Repeatable.")
     private Map<String, String> configs = new LinkedHashMap<>();
 
     public BenchCommand(Console console, Clock clock) {
@@ -100,7 +111,7 @@ public final class BenchCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException, ExecutionException {
         if (valueBytes < ProduceLoad.MIN_VALUE_BYTES || producerCount < 1) {
             throw CommandFailure.usage(
-                    "--size must be at least " + ProduceLoad.MIN_VALUE_BYTES + " and --producers at least 1.");
+                    "--size must be at least " + ProduceLoad.MIN_VALUE_BYTES + ", and --producers must be at least 1.");
         }
         prepareTopic();
         try (BenchRun run = new BenchRun(console, clock)) {

@@ -11,7 +11,7 @@ public final class ByteCount implements ITypeConverter<Long> {
         try {
             return Long.valueOf(Quantity.plain("bytes.per.second", value));
         } catch (NumberFormatException notNumber) {
-            throw new TypeConversionException("'" + value + "' is no number of bytes, such as 1000000 or 50MB");
+            throw new TypeConversionException("'" + value + "' is not a valid size, such as 1000000 or 50MB");
         }
     }
 }

@@ -70,13 +70,14 @@ public final class ClientConfigErrors {
         String files = sources.stream().map(Source::file).collect(Collectors.joining(" and "));
         if (!sources.isEmpty() && causes.stream().anyMatch(ClientConfigErrors::isConstruction)) {
             return CommandFailure.usage(
-                    "The Kafka client cannot start with the settings in " + files + ": " + rootMessage(causes) + typos,
+                    "Failed to create the Kafka client with the configuration in " + files + ": " + rootMessage(causes)
+                            + typos,
                     thrown);
         }
         boolean ofConnection = has(causes, AuthenticationException.class) || has(causes, TimeoutException.class);
         return ofConnection && !sources.isEmpty()
                 ? CommandFailure.failed(
-                        general.sentence() + " The client settings came from " + files + "." + typos, thrown)
+                        general.sentence() + " The client configuration was loaded from " + files + "." + typos, thrown)
                 : general;
     }
 
@@ -138,7 +139,7 @@ public final class ClientConfigErrors {
 
     /** The setting whose key stands first in a message. */
     private static Optional<InvalidSetting> named(Map<String, String> settings, String message) {
-        String hint = message.contains(" #") ? " Comments in a file need a line of their own." : "";
+        String hint = message.contains(" #") ? " A comment in a properties file must be on its own line." : "";
         return settings.keySet().stream()
                 .filter(key -> Pattern.compile("(?<![\\w.])" + Pattern.quote(key) + "(?!\\.?\\w)")
                         .matcher(message)
@@ -163,7 +164,7 @@ public final class ClientConfigErrors {
                 .filter(key -> !known.contains(key))
                 .sorted()
                 .forEach(key -> NearNames.nearest(key, known, MAX_TYPOS)
-                        .ifPresent(near -> hints.append(" The key %s in %s is unknown: did you mean %s?"
+                        .ifPresent(near -> hints.append(" Unknown config %s in %s: did you mean %s?"
                                 .formatted(key, source.origin(key), near))));
         return hints.toString();
     }
@@ -214,6 +215,6 @@ public final class ClientConfigErrors {
     private static String rootMessage(List<Throwable> causes) {
         Throwable root = causes.get(causes.size() - 1);
         String message = Quoted.ended(root.getMessage());
-        return root instanceof ClassNotFoundException ? "There is no class " + message : message;
+        return root instanceof ClassNotFoundException ? "Class not found: " + message : message;
     }
 }

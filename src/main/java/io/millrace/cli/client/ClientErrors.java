@@ -34,10 +34,10 @@ public final class ClientErrors {
             return known;
         }
         if (cause instanceof ConfigException) {
-            return CommandFailure.usage("The Kafka client refuses a setting: " + sentence(cause), thrown);
+            return CommandFailure.usage("Invalid Kafka client configuration: " + sentence(cause), thrown);
         }
         if (isMisuse(cause)) {
-            return CommandFailure.usage("The broker refused: " + sentence(cause), thrown);
+            return CommandFailure.usage("The broker rejected the request: " + sentence(cause), thrown);
         }
         return CommandFailure.failed(sentenceFor(cause), thrown);
     }
@@ -45,38 +45,38 @@ public final class ClientErrors {
     private static String sentenceFor(Throwable cause) {
         if (cause instanceof UnknownTopicOrPartitionException) {
             return "The topic or partition does not exist: " + sentence(cause)
-                    + " 'millrace topic list' shows what there is.";
+                    + " Run 'millrace topic list' to list topics.";
         }
         if (cause instanceof TopicExistsException) {
-            return sentence(cause) + " Pass --if-not-exists to accept that.";
+            return sentence(cause) + " Use --if-not-exists to ignore this error.";
         }
         if (cause instanceof TimeoutException) {
             return lateAnswer(cause);
         }
         if (cause instanceof UnsupportedVersionException) {
-            return "The broker is too old for this command: " + sentence(cause);
+            return "The broker version does not support this command: " + sentence(cause);
         }
         if (cause instanceof SslAuthenticationException) {
-            return "No connection over TLS: " + sentence(cause) + " "
+            return "TLS handshake failed: " + sentence(cause) + " "
                     + (cause.getCause() == null ? "" : sentence(cause.getCause()) + " ")
-                    + "The file of --command-config says with ssl.truststore.* whom to trust.";
+                    + "Check ssl.truststore.* in the --command-config file.";
         }
         if (cause instanceof AuthenticationException) {
-            return "The broker refused the login: " + sentence(cause)
-                    + " Name and password are in sasl.jaas.config, in the file of --command-config.";
+            return "The broker rejected the credentials: " + sentence(cause)
+                    + " Check the username and password in sasl.jaas.config in the --command-config file.";
         }
         if (cause instanceof AuthorizationException) {
-            return "The broker refused: " + sentence(cause)
+            return "The broker rejected the request: " + sentence(cause)
                     + (sentence(cause)
                                     .contains("uthoriz") // Otherwise it is no matter of rights, and the broker says so.
-                            ? " 'millrace acl explain' says which right is missing."
+                            ? " Run 'millrace acl explain' to find the missing permission."
                             : "");
         }
         if (cause instanceof ApiException) {
-            return "The broker refused: " + sentence(cause);
+            return "The broker rejected the request: " + sentence(cause);
         }
         if (cause instanceof IOException io) {
-            return "Input or output failed: " + reason(io);
+            return "I/O error: " + reason(io);
         }
         return "Unexpected " + cause.getClass().getSimpleName() + ": " + sentence(cause)
                 + " Run the command again with --debug for the stack trace.";
@@ -90,7 +90,7 @@ public final class ClientErrors {
     public static CommandFailure explainUnwritten(Throwable thrown, Optional<String> refusal) {
         return thrown instanceof TimeoutException && refusal.isPresent()
                 ? CommandFailure.failed(
-                        "The broker did not take it in time. What it said last: "
+                        "The produce request timed out. Last error from the broker: "
                                 + Quoted.ended(Errors.valueOf(refusal.get()).message()) + " (" + refusal.get() + ")",
                         thrown)
                 : explain(thrown);
@@ -106,17 +106,17 @@ public final class ClientErrors {
 
     private static String lateAnswer(Throwable cause) {
         String late = String.valueOf(cause.getMessage()).contains("waiting for a node assignment")
-                ? "What listens there did not answer as a broker in time."
-                : "The broker did not answer in time: " + sentence(cause);
-        return late
-                + " If the port is for Kafka clients and wants TLS or a login, --command-config names a file with these"
-                + " settings, such as data/secrets/admin.properties after 'start --listen'. A longer --timeout may help.";
+                ? "Timed out waiting for a Kafka response from the bootstrap server."
+                : "The request timed out: " + sentence(cause);
+        return late + " Check that the port is a Kafka listener. If it requires TLS or authentication, pass a"
+                + " client configuration with --command-config, such as data/secrets/admin.properties after"
+                + " 'start --listen'. Otherwise, try a longer --timeout.";
     }
 
     /** What an input/output error says, as the end of a sentence. */
     public static String reason(IOException e) {
         if (isWithoutHost(e)) {
-            return "no host is known by this name";
+            return "unknown host";
         }
         if (e instanceof ConnectException) {
             return "connection refused"; // The JDK's HTTP client says nothing.

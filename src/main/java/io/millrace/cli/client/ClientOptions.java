@@ -31,28 +31,24 @@ public final class ClientOptions {
     @Option(
             names = {"-b", "--bootstrap-server"},
             paramLabel = "host:port",
-            description =
-                    "Broker to connect to; several with commas. Default: bootstrap.servers of --command-config, or "
-                            + USUAL_BROKER + ".")
+            description = "Comma-separated list of brokers to connect to. Default: bootstrap.servers from"
+                    + " --command-config, or " + USUAL_BROKER + ".")
     private Optional<String> bootstrap = Optional.empty();
 
     @Option(
             names = "--timeout",
             paramLabel = "seconds",
             defaultValue = "15",
-            description = "How long to wait for a broker's answer. Default: ${DEFAULT-VALUE}.")
+            description = "Request timeout in seconds. Default: ${DEFAULT-VALUE}.")
     private int timeoutSeconds = 15;
 
-    @Option(
-            names = "--command-config",
-            paramLabel = "file",
-            description = "Properties file with settings of the Kafka client.")
+    @Option(names = "--command-config", paramLabel = "file", description = "Properties file with Kafka client configs.")
     private Optional<Path> configFile = Optional.empty();
 
     @Option(
             names = "-X",
             paramLabel = "key=value",
-            description = "One setting of the Kafka client, such as linger.ms=5; repeatable.")
+            description = "Kafka client config, such as linger.ms=5. Repeatable.")
     private Map<String, String> properties = new LinkedHashMap<>();
 
     public String bootstrap() {
@@ -139,9 +135,9 @@ public final class ClientOptions {
                 refusals.add(String.valueOf(e.getMessage()));
             }
         }
-        throw CommandFailure.failed("No broker answered at " + bootstrap() + " (" + String.join("; ", refusals)
-                + "). Is it running? Start one with: bin/millrace start. One that runs and waits for other nodes says in its log,"
-                + " and at /ready of its HTTP port, what is missing.");
+        throw CommandFailure.failed("Cannot connect to a broker at " + bootstrap() + " (" + String.join("; ", refusals)
+                + "). If no broker is running, start one with 'bin/millrace start'. If it is waiting for other"
+                + " brokers, check its log or /ready on its HTTP port.");
     }
 
     private List<InetSocketAddress> addresses() {
@@ -154,14 +150,14 @@ public final class ClientOptions {
                 throw new InvalidSetting(
                         SERVERS,
                         unknownHost
-                                ? "No host is known by the name in " + servers + "."
-                                : "'" + servers + "' is not a list of host:port.");
+                                ? "Cannot resolve any host in " + servers + "."
+                                : "'" + servers + "' is not a list of host:port pairs.");
             }
             if (unknownHost) {
-                throw CommandFailure.failed("No host is known by the name in --bootstrap-server " + servers + ".", e);
+                throw CommandFailure.failed("Cannot resolve any host in --bootstrap-server " + servers + ".", e);
             }
-            throw CommandFailure.usage("--bootstrap-server " + servers + " is not an address that can be used ("
-                    + Quoted.inside(e.getMessage()) + "). Write host:port.");
+            throw CommandFailure.usage("Invalid --bootstrap-server " + servers + " (" + Quoted.inside(e.getMessage())
+                    + "). Expected host:port.");
         }
     }
 

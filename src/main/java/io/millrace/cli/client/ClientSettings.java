@@ -34,7 +34,7 @@ final class ClientSettings {
             LostBackslashes.remark(file).ifPresent(Console.system()::note);
             return meant(PropertiesFile.read(file));
         } catch (IOException e) {
-            String message = "The client settings in " + file + " cannot be read: " + ClientErrors.reason(e);
+            String message = "Cannot read the client configuration " + file + ": " + ClientErrors.reason(e);
             throw e instanceof UnreadableTextException
                     ? CommandFailure.usage(message, e)
                     : CommandFailure.failed(message, e);

@@ -40,7 +40,8 @@ public final class NodeHttp {
     private static final int UNAUTHORIZED = 401;
 
     private static final String HINT_AT_TRUST =
-            "The file of --command-config says whom to trust, or SSL_CERT_FILE names a file with the authority.";
+            "To trust the broker's CA, set ssl.truststore.* in the --command-config file, or set"
+                    + " SSL_CERT_FILE to the CA certificate file.";
 
     private final String address;
     /** The address without a login. */
@@ -60,7 +61,7 @@ public final class NodeHttp {
         this.shown = address.replaceFirst("^(.*//)?.*@", "$1");
         this.settings = Map.copyOf(settings);
         this.login = NodeLogin.find(
-                uri(), System.getenv(), settings, name -> Console.askPassword("Password of " + name + ": "));
+                uri(), System.getenv(), settings, name -> Console.askPassword("Password for " + name + ": "));
     }
 
     private URI uri() {
@@ -76,7 +77,7 @@ public final class NodeHttp {
     }
 
     private CommandFailure noAddress() {
-        return CommandFailure.usage("'" + shown + "' is no address: write it like 127.0.0.1:8080.");
+        return CommandFailure.usage("Invalid address '" + shown + "'. Expected host:port, such as 127.0.0.1:8080.");
     }
 
     /** What a node said: any JSON. */
@@ -150,7 +151,7 @@ public final class NodeHttp {
                         : SslConfigs.SSL_TRUSTSTORE_CERTIFICATES_CONFIG;
                 String problem = String.valueOf(unusable.getMessage());
                 throw CommandFailure.usage(
-                        "It is not clear whom to trust over TLS: " + problem,
+                        "Failed to load the trusted CA certificates: " + problem,
                         problem.contains("SSL_CERT_FILE") ? unusable : new InvalidSetting(key, problem));
             }
         }
@@ -180,16 +181,17 @@ public final class NodeHttp {
     /** What a node said yes with; what it says no with ends the command. */
     public Object expect(Answer answer) {
         if (!answer.isOk()) {
-            throw CommandFailure.failed("The node at " + shown + " says: " + Quoted.ended(answer.complaint())
-                    + (answer.status() == UNAUTHORIZED ? " " + hintAtLogin() : ""));
+            throw CommandFailure.failed("The broker at " + shown + " returned an error: "
+                    + Quoted.ended(answer.complaint()) + (answer.status() == UNAUTHORIZED ? " " + hintAtLogin() : ""));
         }
         return answer.json();
     }
 
     private String hintAtLogin() {
-        return login.map(known -> "The login came from " + known.origin() + ".")
-                .orElse("Set " + NodeLogin.VARIABLE + "=NAME:PASSWORD, name a file with --command-config, or write"
-                        + " --http https://NAME@HOST:PORT to be asked for the password.");
+        return login.map(known -> "The credentials came from " + known.origin() + ".")
+                .orElse("Set " + NodeLogin.VARIABLE
+                        + "=NAME:PASSWORD, use --command-config, or use --http https://NAME@HOST:PORT to be prompted"
+                        + " for the password.");
     }
 
     /**
@@ -202,18 +204,17 @@ public final class NodeHttp {
             HttpResponse<String> response = client().send(
                             request(method, path, body), HttpResponse.BodyHandlers.ofString(StandardCharsets.UTF_8));
             if (response.body().contains("speaks HTTPS")) {
-                throw CommandFailure.failed("The port at " + shown
-                        + " speaks HTTPS: give its address as --http https://" + shown.replaceFirst(".*//", "")
-                        + ". " + HINT_AT_TRUST);
+                throw CommandFailure.failed("The port at " + shown + " requires HTTPS. Use --http https://"
+                        + shown.replaceFirst(".*//", "") + ". " + HINT_AT_TRUST);
             }
             return new Answer(response.statusCode(), Json.decodeValue(response.body()));
         } catch (IOException e) {
-            throw CommandFailure.failed("No answer over HTTP from " + shown + " ("
-                    + Quoted.inside(ClientErrors.reason(e))
-                    + "). The address of a node's HTTP port is in its ready line; give it with --http."
+            throw CommandFailure.failed("No HTTP response from " + shown + " (" + Quoted.inside(ClientErrors.reason(e))
+                    + "). Set --http to the HTTP address that the broker prints at startup."
                     + (address.startsWith("https") ? " " + HINT_AT_TRUST : ""));
         } catch (DecodeException e) {
-            throw CommandFailure.failed("What answers at " + shown + " is no Millrace node: its answer is no JSON.");
+            throw CommandFailure.failed(
+                    "The server at " + shown + " is not a Millrace broker: its response is not JSON.");
         } catch (IllegalArgumentException e) {
             throw noAddress();
         }

@@ -59,17 +59,17 @@ record NodeLogin(Secret login, String origin) {
 
     private static NodeLogin asked(String name, Function<String, Optional<String>> ask) {
         String password = ask.apply(name)
-                .orElseThrow(() -> CommandFailure.usage("There is no terminal to ask for the password of " + name
-                        + ". Set " + VARIABLE + "=" + name + ":PASSWORD, or name a file with --command-config."));
-        return new NodeLogin(Secret.of(name + ":" + password), "the terminal");
+                .orElseThrow(() -> CommandFailure.usage("Cannot prompt for the password of " + name
+                        + " without a terminal. Set " + VARIABLE + "=" + name + ":PASSWORD, or use --command-config."));
+        return new NodeLogin(Secret.of(name + ":" + password), "the password prompt");
     }
 
     private static Optional<NodeLogin> given(@Nullable String login, String origin) {
         Optional<String> found = Optional.ofNullable(login).filter(not(String::isBlank));
         found.filter(text -> text.indexOf(':') < 1).ifPresent(wrong -> {
             throw CommandFailure.usage(
-                    "In " + origin + " is no login. Write it as NAME:PASSWORD.",
-                    new InvalidSetting(origin, "Write it as NAME:PASSWORD."));
+                    "Invalid credentials in " + origin + ". Expected NAME:PASSWORD.",
+                    new InvalidSetting(origin, "Expected NAME:PASSWORD."));
         });
         return found.map(text -> new NodeLogin(Secret.of(text), origin));
     }
@@ -87,7 +87,7 @@ record NodeLogin(Secret login, String origin) {
                     : Optional.empty();
         } catch (InvalidSetting unreadable) {
             throw CommandFailure.usage(
-                    SaslConfigs.SASL_JAAS_CONFIG + " cannot be read: " + unreadable.getMessage(), unreadable);
+                    "Cannot parse " + SaslConfigs.SASL_JAAS_CONFIG + ": " + unreadable.getMessage(), unreadable);
         }
     }
 

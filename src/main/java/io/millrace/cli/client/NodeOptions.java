@@ -12,16 +12,15 @@ public final class NodeOptions {
             names = "--http",
             paramLabel = "host:port",
             defaultValue = "127.0.0.1:8080",
-            description =
-                    "HTTP address of any node; https://NAME@host:port asks for a password. Default: ${DEFAULT-VALUE}.")
+            description = "HTTP address of any broker. Use https://NAME@host:port to be prompted for a password."
+                    + " Default: ${DEFAULT-VALUE}.")
     private String address = "127.0.0.1:8080";
 
     @Option(
             names = "--command-config",
             paramLabel = "file",
-            description = "Properties file of a Kafka client, whose login and truststore are used."
-                    + " The login may also be in the environment variable " + NodeLogin.VARIABLE
-                    + ", as NAME:PASSWORD.")
+            description = "Kafka client properties file that provides the credentials and truststore. You can also set"
+                    + " the environment variable " + NodeLogin.VARIABLE + "=NAME:PASSWORD.")
     private Optional<Path> configFile = Optional.empty();
 
     private @Nullable NodeHttp node;

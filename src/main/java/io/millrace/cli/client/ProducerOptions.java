@@ -47,14 +47,15 @@ public final class ProducerOptions {
             paramLabel = "0|1|all",
             defaultValue = "all",
             converter = AcksConverter.class,
-            description = "Who must have a record before it counts as written. Default: ${DEFAULT-VALUE}.")
+            description = "Required acknowledgments: 0 (none), 1 (the leader) or all (all in-sync replicas). Default:"
+                    + " ${DEFAULT-VALUE}.")
     private Acks acks = Acks.ALL;
 
     @Option(
             names = "--compression",
             paramLabel = "codec",
             defaultValue = "none",
-            description = "none, gzip, snappy, lz4 or zstd. Default: ${DEFAULT-VALUE}.")
+            description = "Compression codec: none, gzip, snappy, lz4 or zstd. Default: ${DEFAULT-VALUE}.")
     private Codec compression = Codec.NONE;
 
     /** A new map that the caller may add to. */

@@ -21,7 +21,8 @@ import org.slf4j.LoggerFactory;
 /** Checks the quorum by contacting each node, because the metadata of a node without a quorum still lists dead nodes as active. */
 public final class QuorumProbe {
     public static final String NO_QUORUM =
-            "No quorum: writes are rejected. Start the nodes that are down, or check that this machine can reach them.";
+            "No quorum: writes are rejected. Start the brokers that are down, or check that this machine"
+                    + " can reach them.";
 
     private static final Logger log = LoggerFactory.getLogger(QuorumProbe.class);
     private static final int TIMEOUT_MS = 3_000;
@@ -71,7 +72,7 @@ public final class QuorumProbe {
                 admin.close(Duration.ZERO);
             }
         } catch (ExecutionException | KafkaException | CommandFailure failed) {
-            log.debug("The quorum could not be checked; the command's own error stands", failed);
+            log.debug("Failed to check the metadata quorum; reporting the original error", failed);
             return false;
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();

@@ -29,8 +29,9 @@ public record ReadPlan(Map<TopicPartition, Long> starts, Map<TopicPartition, Lon
         }
         Map<TopicPartition, Long> starts = new HashMap<>();
         for (TopicPartition partition : partitions) {
-            long beginning = Objects.requireNonNull(beginnings.get(partition), "asked for every partition");
-            long end = Objects.requireNonNull(ends.get(partition), "asked for every partition");
+            long beginning =
+                    Objects.requireNonNull(beginnings.get(partition), "offsets were requested for every partition");
+            long end = Objects.requireNonNull(ends.get(partition), "offsets were requested for every partition");
             OffsetAndTimestamp sinceThen = found.get(partition);
             long firstSince = sinceThen == null ? end : sinceThen.offset();
             starts.put(partition, start(position, partition, beginning, end, firstSince));
@@ -47,8 +48,8 @@ public record ReadPlan(Map<TopicPartition, Long> starts, Map<TopicPartition, Lon
             StartPosition position, TopicPartition partition, long beginning, long endExclusive, long firstSince) {
         if (position instanceof StartPosition.At at) {
             if (at.offset() < beginning || at.offset() > endExclusive) {
-                throw CommandFailure.failed("Offset " + at.offset() + " is not in " + partition + ", which has offsets "
-                        + beginning + " to " + endExclusive + " (the next one to be written).");
+                throw CommandFailure.failed("Offset " + at.offset() + " is out of range for " + partition
+                        + ": the log start offset is " + beginning + " and the end offset is " + endExclusive + ".");
             }
             return at.offset();
         }
@@ -62,7 +63,7 @@ public record ReadPlan(Map<TopicPartition, Long> starts, Map<TopicPartition, Lon
     }
 
     public boolean isDone(TopicPartition partition, long nextOffset) {
-        return nextOffset >= Objects.requireNonNull(endsExclusive.get(partition), "planned for every partition");
+        return nextOffset >= Objects.requireNonNull(endsExclusive.get(partition), "the plan covers every partition");
     }
 
     /** Whether the consumer has come to the end of everything planned. */

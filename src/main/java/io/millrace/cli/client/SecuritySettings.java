@@ -30,8 +30,9 @@ import org.apache.kafka.common.security.ssl.DefaultSslEngineFactory;
 
 /** Finds the TLS or SASL setting that a Kafka client fails on; the client's own errors name no key. Opens no connection. Stateless. */
 final class SecuritySettings {
-    private static final String JAAS_FORM = "Write it on one line, with the quotes and the semicolon, for example: "
-            + ScramLoginModule.class.getName() + " required username=\"NAME\" password=\"PASSWORD\";";
+    private static final String JAAS_FORM =
+            "The value must be on one line and include the quotes and the semicolon, for example: "
+                    + ScramLoginModule.class.getName() + " required username=\"NAME\" password=\"PASSWORD\";";
     private static final String TRUSTSTORE = "ssl.truststore.";
     private static final String KEYSTORE = "ssl.keystore.";
 
@@ -58,7 +59,7 @@ final class SecuritySettings {
                     .configurationEntries()
                     .get(0);
         } catch (KafkaException | IllegalArgumentException unreadable) {
-            throw new InvalidSetting(SASL_JAAS_CONFIG, "The value is not one valid login module. " + JAAS_FORM);
+            throw new InvalidSetting(SASL_JAAS_CONFIG, "Expected exactly one valid login module. " + JAAS_FORM);
         }
     }
 
@@ -66,7 +67,8 @@ final class SecuritySettings {
         String jaas = settings.get(SASL_JAAS_CONFIG);
         if (jaas == null) {
             return System.getProperty("java.security.auth.login.config") == null
-                    ? invalid(SASL_JAAS_CONFIG, "It is missing, and security.protocol requires it. " + JAAS_FORM)
+                    ? invalid(
+                            SASL_JAAS_CONFIG, "This config is missing, but security.protocol requires it. " + JAAS_FORM)
                     : Optional.empty();
         }
         try {
@@ -82,7 +84,7 @@ final class SecuritySettings {
         if (mechanisms == null) {
             return exists(module)
                     ? Optional.empty()
-                    : invalid(SASL_JAAS_CONFIG, "There is no login module " + module + ". " + JAAS_FORM);
+                    : invalid(SASL_JAAS_CONFIG, "Login module " + module + " was not found. " + JAAS_FORM);
         }
         String mechanism = settings.getOrDefault(SASL_MECHANISM, SaslConfigs.DEFAULT_SASL_MECHANISM);
         if (!mechanisms.contains(mechanism)) {
@@ -90,7 +92,7 @@ final class SecuritySettings {
                     SASL_MECHANISM,
                     (settings.containsKey(SASL_MECHANISM)
                                     ? "'" + mechanism + "'"
-                                    : "It is missing, and the default " + mechanism)
+                                    : "This config is missing, and the default " + mechanism)
                             + " does not work with the login module in " + SASL_JAAS_CONFIG + ". Set it to "
                             + String.join(" or ", mechanisms) + ".");
         }
@@ -140,7 +142,7 @@ final class SecuritySettings {
             Throwable root = causes.get(causes.size() - 1);
             return part.endsWith(".")
                     ? Optional.of(ofStore(part, settings, causes))
-                    : invalid(part, "TLS cannot be set up with this value: " + Quoted.ended(root.getMessage()));
+                    : invalid(part, "Failed to configure TLS with this value: " + Quoted.ended(root.getMessage()));
         }
     }
 
@@ -152,11 +154,11 @@ final class SecuritySettings {
         if (causes.stream().anyMatch(UnrecoverableKeyException.class::isInstance)) {
             boolean ofKey = reason.contains("key") && !reason.contains("keystore") && store.equals(KEYSTORE);
             return new InvalidSetting(
-                    ofKey ? SslConfigs.SSL_KEY_PASSWORD_CONFIG : store + "password", "The password is wrong.");
+                    ofKey ? SslConfigs.SSL_KEY_PASSWORD_CONFIG : store + "password", "The password is incorrect.");
         }
         return new InvalidSetting(
                 String.join(", ", settings.keySet()),
-                "The store cannot be loaded: " + reason + " Check its content, " + store
+                "Failed to load the store: " + reason + " Check its contents, " + store
                         + "type (JKS, PKCS12 or PEM) and " + store + "password.");
     }
 

@@ -66,8 +66,9 @@ public sealed interface StartPosition {
             LocalDateTime local = time instanceof LocalDate date ? date.atStartOfDay() : LocalDateTime.from(time);
             return local.atZone(ZoneId.systemDefault()).toInstant();
         } catch (DateTimeParseException noTime) {
-            throw new TypeConversionException("'" + text + "' is not beginning, end, an offset,"
-                    + " @ and epoch milliseconds, or a time such as 2026-01-31T12:00:00Z");
+            throw new TypeConversionException(
+                    "'" + text + "' is not beginning, end, an offset, @<epoch milliseconds>, or a timestamp such as"
+                            + " 2026-01-31T12:00:00Z");
         }
     }
 

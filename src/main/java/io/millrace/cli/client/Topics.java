@@ -76,12 +76,12 @@ public final class Topics implements AutoCloseable {
 
     public static CommandFailure missing(String topic, String bootstrap) {
         return CommandFailure.failed("Topic " + topic + " does not exist at " + bootstrap
-                + ". 'millrace topic list' shows what there is; 'millrace topic create " + topic + "' creates it.");
+                + ". Run 'millrace topic list' to list topics, or 'millrace topic create " + topic + "' to create it.");
     }
 
     public static CommandFailure missingPartition(String topic, int partition, int count) {
-        return CommandFailure.failed("Topic " + topic + " has no partition " + partition + ": it has "
-                + Wording.count(count, "partition") + ", counted from 0.");
+        return CommandFailure.failed("Topic " + topic + " has no partition " + partition + ". It has "
+                + Wording.count(count, "partition") + ", numbered from 0.");
     }
 
     /** Offsets of every partition that has a leader. */
@@ -157,7 +157,7 @@ public final class Topics implements AutoCloseable {
         ConfigResource resource = resource(topic);
         DescribeConfigsOptions options = new DescribeConfigsOptions().includeSynonyms(true);
         var answers = admin.describeConfigs(List.of(resource), options).all().get();
-        return Objects.requireNonNull(answers.get(resource), "the answer names every resource that was asked for");
+        return Objects.requireNonNull(answers.get(resource), "the response includes every requested resource");
     }
 
     /** Whether old records of a topic with these settings go to the object store. */

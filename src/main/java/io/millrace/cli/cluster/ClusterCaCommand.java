@@ -22,22 +22,25 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "ca",
         description = {
-            "Write the key file of a private cluster.",
-            "Copy it to every node, readable for its user alone, and start each with --set cluster.ca=FILE. A cluster that runs "
-                    + "already gets it node by node: first with --set cluster.ca.mode=optional on all, then without."
+            "Create or renew the CA file for inter-broker mTLS.",
+            "Copy the file to every broker, make it readable only by the broker's user, and start each"
+                    + " broker with --set cluster.ca=FILE. On a running cluster, do two rolling restarts: the first"
+                    + " with --set cluster.ca.mode=optional, and the second without it."
         })
 final class ClusterCaCommand implements Callable<Integer> {
     private final Console console;
     private final Clock clock;
 
-    @Parameters(paramLabel = "file", defaultValue = "cluster-ca.pem", description = "Default: ${DEFAULT-VALUE}.")
+    @Parameters(
+            paramLabel = "file",
+            defaultValue = "cluster-ca.pem",
+            description = "Path of the CA file. Default: ${DEFAULT-VALUE}.")
     private Path file = Path.of("cluster-ca.pem");
 
     @Option(
             names = "--renew",
-            description =
-                    "Take the next of three steps to a new key in a file that is there. After each step copy the file to "
-                            + "all nodes, which take it within 10 seconds.")
+            description = "Run the next of the three key rotation steps on an existing file. After each step, copy the"
+                    + " file to all brokers. They reload it within 10 seconds.")
     private boolean renew;
 
     ClusterCaCommand(Console console, Clock clock) {
@@ -51,16 +54,17 @@ final class ClusterCaCommand implements Callable<Integer> {
         if (renew) {
             AuthorityFile.Step step = read().next(now);
             PrivateFiles.write(file, step.file().secretPem());
-            console.say("Changed " + file + ", " + step.done() + ".");
-            console.note(
-                    "Copy it to every node. Each says in its log that it uses new keys: wait for all before the next step.");
+            console.say("Updated " + file + ", " + step.done() + ".");
+            console.note("Copy the file to every broker. Before the next step, wait until every broker logs that it"
+                    + " has loaded the new keys.");
         } else if (Files.exists(file)) {
-            throw CommandFailure.failed(file + " is there already. Name another file, or change its key with --renew.");
+            throw CommandFailure.failed(
+                    file + " already exists. Specify another file, or rotate its key with --renew.");
         } else {
             PrivateFiles.write(file, AuthorityFile.create(now).secretPem());
             console.say("Wrote " + file + ".");
-            console.note("Whoever has this file is a node: copy it to every node, and start each with --set cluster.ca="
-                    + file);
+            console.note("Keep this file secret: anyone who has it can join the cluster as a broker. Copy it to every"
+                    + " broker, and start each with --set cluster.ca=" + file);
         }
         return ExitCode.OK;
     }

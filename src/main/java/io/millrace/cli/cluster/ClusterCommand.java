@@ -12,7 +12,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "cluster",
         synopsisSubcommandLabel = "COMMAND",
-        description = "Show how the cluster is, make it private, and bring it back when most nodes are lost.")
+        description = "Show cluster status, set up inter-broker mTLS, and recover from quorum loss.")
 public final class ClusterCommand implements Runnable {
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -26,6 +26,6 @@ public final class ClusterCommand implements Runnable {
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "Which cluster command?");
+        throw new ParameterException(spec.commandLine(), "Missing cluster subcommand.");
     }
 }

@@ -28,8 +28,9 @@ import picocli.CommandLine.Option;
 @Command(
         name = "recover",
         description = {
-            "Let a cluster go on when the disks of most of its nodes are lost for good.",
-            "Run it where a node that is left has its data, while that node is stopped. It shows first what is lost."
+            "Recover a cluster after a majority of its brokers have permanently lost their disks.",
+            "Run this command on the data directory of a surviving broker while that broker is stopped."
+                    + " It shows the data loss and prompts for confirmation."
         })
 final class ClusterRecoverCommand implements Callable<Integer> {
     private final Console console;
@@ -38,20 +39,20 @@ final class ClusterRecoverCommand implements Callable<Integer> {
             names = "--data",
             paramLabel = "dir",
             required = true,
-            description = "Data directory of the stopped node, the first of its log.dirs.")
+            description = "Data directory of the stopped broker (the first entry in its log.dirs).")
     private Path data = Path.of("");
 
     @Option(
             names = "--lost",
-            paramLabel = "node",
+            paramLabel = "broker-id",
             required = true,
             split = "\\s*,\\s*",
-            description = "Numbers of the nodes whose disks are lost for good.")
+            description = "Comma-separated IDs of the brokers whose disks are permanently lost.")
     private Set<Integer> lost = new TreeSet<>();
 
     @Option(
             names = {"-y", "--yes"},
-            description = "Do not ask.")
+            description = "Skip the confirmation prompt.")
     private boolean yes;
 
     ClusterRecoverCommand(Console console) {
@@ -66,9 +67,9 @@ final class ClusterRecoverCommand implements Callable<Integer> {
             Decision<Losses> decision = LostMajority.goOnWithout(state.state(), lost);
             Confirmation.require(console, plan(journal, left, decision.reply()), yes);
             journal.goOnWithout(lost, decision.changes());
-            console.say(
-                    "The cluster goes on with " + nodes(left) + ": start " + (left.size() == 1 ? "it" : "them")
-                            + " as always. Nodes with the numbers of the lost ones may come back with empty directories, and get their copies again.");
+            console.say("Recovered the cluster with " + nodes(left) + ". Start " + (left.size() == 1 ? "it" : "them")
+                    + " as usual. Replacement brokers can rejoin with the IDs of the lost brokers and empty log"
+                    + " directories. Their replicas are then rebuilt.");
             return ExitCode.OK;
         } catch (IOException unusable) {
             throw CommandFailure.failed(FileReasons.of(unusable), unusable);
@@ -79,43 +80,46 @@ final class ClusterRecoverCommand implements Callable<Integer> {
         Set<Integer> left = new TreeSet<>(voters);
         if (!voters.containsAll(lost)) {
             lost.removeAll(voters);
-            throw CommandFailure.usage("The cluster has no " + nodes(lost) + ", only " + nodes(left) + ".");
+            throw CommandFailure.usage("The cluster has no " + nodes(lost) + ". It consists of " + nodes(left) + ".");
         }
         left.removeAll(lost);
         if (left.isEmpty()) {
-            throw CommandFailure.usage("All nodes of the cluster are given as lost: leave out those that are left.");
+            throw CommandFailure.usage("--lost lists every broker in the cluster. Omit the surviving brokers.");
         }
         if (2 * left.size() > voters.size()) {
-            throw CommandFailure.failed("Nothing has to be recovered: " + nodes(left) + " are the majority of "
-                    + nodes(voters) + ". Start them, then the others, with empty directories if need be.");
+            throw CommandFailure.failed("No recovery is needed: " + nodes(left) + " are a majority of " + nodes(voters)
+                    + ". Start them, and then start the others, with empty log directories if necessary.");
         }
         return left;
     }
 
     private List<String> plan(AbandonedMajority journal, Set<Integer> left, Losses losses) {
         List<String> plan = new ArrayList<>();
-        plan.add("The cluster goes on with " + nodes(left) + " and without " + nodes(lost) + ", with the metadata in "
-                + data.toAbsolutePath() + " as of " + journal.lastWritten().truncatedTo(ChronoUnit.SECONDS) + ".");
-        plan.add("What the lost nodes acknowledged or decided after that without this one is lost.");
+        plan.add("The cluster will continue with " + nodes(left) + " and without " + nodes(lost)
+                + ", using the metadata in " + data.toAbsolutePath() + " as of "
+                + journal.lastWritten().truncatedTo(ChronoUnit.SECONDS) + ".");
+        plan.add("Records and metadata changes that the lost brokers committed after that time without this"
+                + " broker will be lost.");
         if (!losses.behind().isEmpty()) {
             plan.add(Wording.count(losses.behind().size(), "partition")
-                    + " may lack records, because the copies that are left were not in sync: "
+                    + " may lose records, because the surviving replicas were not in sync: "
                     + Wording.names(losses.behind()) + ".");
         }
         if (!losses.gone().isEmpty()) {
-            plan.add(Wording.count(losses.gone().size(), "partition") + " begin empty, because no copy is left: "
+            plan.add(Wording.count(losses.gone().size(), "partition") + " will be empty, because no replica survives: "
                     + Wording.names(losses.gone()) + ".");
         }
         if (left.size() > 1) {
-            plan.add(
-                    "Of the nodes that are left, do this only where the time above is the latest; without an answer, this changes nothing.");
+            plan.add("Confirm only on the surviving broker that shows the latest time above. Nothing is changed"
+                    + " unless you confirm.");
         }
-        plan.add("Never start the lost nodes with their old disks again: they could go on as a second cluster.");
+        plan.add("Never restart the lost brokers with their old disks. They could form a second cluster (split"
+                + " brain).");
         return plan;
     }
 
     private static String nodes(Collection<Integer> numbers) {
-        return (numbers.size() == 1 ? "node " : "nodes ")
+        return (numbers.size() == 1 ? "broker " : "brokers ")
                 + numbers.stream().sorted().map(String::valueOf).collect(Collectors.joining(", "));
     }
 }

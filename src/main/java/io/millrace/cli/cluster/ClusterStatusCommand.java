@@ -30,7 +30,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Shows nodes, controller, the majority of journals, and partitions that are not as they should be. */
-@Command(name = "status", description = "Show nodes, controller, journals and partitions that need attention.")
+@Command(
+        name = "status",
+        description = "Show the brokers, the controller, the metadata quorum and unhealthy partitions.")
 final class ClusterStatusCommand implements Callable<Integer> {
     /** Less than this part of a disk is little. */
     private static final int LOW_PART = 20;
@@ -39,7 +41,9 @@ final class ClusterStatusCommand implements Callable<Integer> {
 
     private final Console console;
 
-    @Option(names = "--check", description = "Exit with 1 if the cluster has no quorum or a partition has no leader.")
+    @Option(
+            names = "--check",
+            description = "Exit with code 1 if the cluster has no quorum or a partition has no leader.")
     private boolean check;
 
     @Mixin
@@ -66,7 +70,7 @@ final class ClusterStatusCommand implements Callable<Integer> {
             if (stale) {
                 console.line(QuorumProbe.NO_QUORUM);
             }
-            console.line("Cluster " + cluster.clusterId().get() + ", " + Wording.count(nodes.size(), "node")
+            console.line("Cluster " + cluster.clusterId().get() + ", " + Wording.count(nodes.size(), "broker")
                     + ", controller "
                     + (stale ? UNKNOWN : cluster.controller().get().idString()));
             nodes(nodes, answering, described, stale).print(console);
@@ -89,13 +93,13 @@ final class ClusterStatusCommand implements Callable<Integer> {
                 partition.replicas().forEach(node -> holds.merge(node.id(), 1, Integer::sum));
             }
         }
-        Table table = new Table("node", "address", "rack", "state", "leads", "replicas");
+        Table table = new Table("broker", "address", "rack", "state", "leaders", "replicas");
         for (Node node : nodes) {
             table.row(
                     node.id(),
                     node.host() + ":" + node.port(),
                     node.hasRack() ? node.rack() : "-",
-                    node.isFenced() ? "fenced" : answering.contains(node.id()) ? "active" : "no answer",
+                    node.isFenced() ? "fenced" : answering.contains(node.id()) ? "active" : "unreachable",
                     stale ? UNKNOWN : leads.getOrDefault(node.id(), 0),
                     holds.getOrDefault(node.id(), 0));
         }
@@ -106,14 +110,15 @@ final class ClusterStatusCommand implements Callable<Integer> {
         long there = QuorumProbe.reachableVoters(answering, quorum);
         int voters = quorum.voters().size();
         int needed = QuorumProbe.majority(quorum);
-        return "Metadata: version %d, %d of %d journals reachable, %d needed%s"
+        return "Metadata quorum: high watermark %d, %d of %d voters reachable, %d required%s"
                 .formatted(
                         quorum.highWatermark(),
                         there,
                         voters,
                         needed,
                         there < needed
-                                ? ". If the others are down, and not just out of reach from here, nothing can be changed, and all this may be old"
+                                ? ". If the other voters are down rather than only unreachable from this machine, metadata"
+                                        + " cannot be changed and this output may be stale"
                                 : advice(voters));
     }
 
@@ -123,11 +128,11 @@ final class ClusterStatusCommand implements Callable<Integer> {
                     long total = directory.totalBytes().orElse(0);
                     long free = directory.usableBytes().orElse(total);
                     if (directory.error() != null) {
-                        console.line("Disk of node " + node + ": " + path + " cannot be used: "
+                        console.line("Broker " + node + ": log directory " + path + " is offline: "
                                 + directory.error().getMessage());
                     } else if (free < total / LOW_PART) {
-                        console.line("Disk of node " + node + ": " + Wording.bytes((double) free) + " of "
-                                + Wording.bytes((double) total) + " are free in " + path);
+                        console.line("Broker " + node + " is low on disk space: " + Wording.bytes((double) free)
+                                + " of " + Wording.bytes((double) total) + " free in " + path);
                     }
                 }));
     }
@@ -136,8 +141,8 @@ final class ClusterStatusCommand implements Callable<Integer> {
     static String advice(int voters) {
         return voters % 2 == 1
                 ? ""
-                : ". %d nodes survive the loss of %d, no more than %s would; %d would survive that of %d"
-                        .formatted(voters, voters / 2 - 1, Wording.count(voters - 1, "node"), voters + 1, voters / 2);
+                : ". %d brokers tolerate the loss of %d, the same as %s; %d brokers would tolerate the loss of %d"
+                        .formatted(voters, voters / 2 - 1, Wording.count(voters - 1, "broker"), voters + 1, voters / 2);
     }
 
     /** Returns whether every partition is known to have a leader. */
@@ -157,8 +162,7 @@ final class ClusterStatusCommand implements Callable<Integer> {
             }
         }
         if (stale) {
-            console.line(
-                    Wording.count(count, "partition") + ", unknown how many are without a leader or under-replicated");
+            console.line(Wording.count(count, "partition") + ", leader and ISR state unknown");
             return false;
         }
         console.line("%s, %d without a leader, %d under-replicated"

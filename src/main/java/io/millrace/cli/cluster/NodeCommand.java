@@ -9,9 +9,10 @@ import picocli.CommandLine.Spec;
 
 /** Group of the commands about one node. */
 @Command(
-        name = "node",
+        name = "broker",
+        aliases = "node",
         synopsisSubcommandLabel = "COMMAND",
-        description = "Spread the work of a node, empty it, take it out of the cluster.")
+        description = "Drain or remove a broker, or set its number of partition instances.")
 public final class NodeCommand implements Runnable {
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -25,6 +26,6 @@ public final class NodeCommand implements Runnable {
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "Which node command?");
+        throw new ParameterException(spec.commandLine(), "Missing broker subcommand.");
     }
 }

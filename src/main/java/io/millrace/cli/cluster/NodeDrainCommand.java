@@ -29,7 +29,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Has a node give its partitions to others, after showing what moves; or takes that wish back. */
-@Command(name = "drain", description = "Move all partitions off a node, after asking, while they are served.")
+@Command(
+        name = "drain",
+        description = "Move all replicas off a broker while the partitions stay online. Prompts for confirmation.")
 final class NodeDrainCommand implements Callable<Integer> {
     private static final String DRAINING = "node.draining";
 
@@ -38,15 +40,18 @@ final class NodeDrainCommand implements Callable<Integer> {
     @Mixin
     private ClientOptions client = new ClientOptions();
 
-    @Parameters(paramLabel = "node", description = "Number of the node.")
+    @Parameters(paramLabel = "broker-id", description = "Broker ID.")
     private int node;
 
-    @Option(names = "--undo", description = "Let the node have partitions again; those that moved stay where they are.")
+    @Option(
+            names = "--undo",
+            description = "Stop draining and allow new replicas on the broker. Replicas that have already moved are not"
+                    + " moved back.")
     private boolean undo;
 
     @Option(
             names = {"-y", "--yes"},
-            description = "Do not ask.")
+            description = "Skip the confirmation prompt.")
     private boolean yes;
 
     NodeDrainCommand(Console console) {
@@ -61,7 +66,7 @@ final class NodeDrainCommand implements Callable<Integer> {
                     .nodes()
                     .get();
             if (nodes.stream().noneMatch(known -> known.id() == node)) {
-                throw CommandFailure.failed("There is no node " + node + " in this cluster.");
+                throw CommandFailure.failed("Broker " + node + " does not exist in this cluster.");
             }
             Set<Integer> running = nodes.stream()
                     .filter(known -> !known.isFenced())
@@ -70,7 +75,8 @@ final class NodeDrainCommand implements Callable<Integer> {
             if (running.contains(node)) {
                 ask(topics, running);
             } else if (undo) {
-                throw CommandFailure.failed("Node " + node + " is away, and takes partitions again when it is back.");
+                throw CommandFailure.failed(
+                        "Broker " + node + " is down. It accepts replicas again when it rejoins the cluster.");
             } else {
                 replace(topics, running);
             }
@@ -85,7 +91,7 @@ final class NodeDrainCommand implements Callable<Integer> {
             Confirmation.require(
                     console,
                     plan(
-                            "To be moved off node " + node + ": "
+                            "Replicas to move off broker " + node + ": "
                                     + Wording.count(replicas.moves().size(), "partition"),
                             replicas),
                     yes);
@@ -99,9 +105,10 @@ final class NodeDrainCommand implements Callable<Integer> {
                 .get();
         console.say(
                 undo
-                        ? "Node " + node + " takes partitions again."
-                        : "Node " + node + " is being drained; 'millrace cluster status' shows what is left on it, and"
-                                + " 'millrace node remove " + node + "' takes it out once it is stopped.");
+                        ? "Broker " + node + " accepts replicas again."
+                        : "Draining broker " + node
+                                + ". Run 'millrace cluster status' to see its remaining replicas. When none are left, stop it"
+                                + " and run 'millrace broker remove " + node + "'.");
     }
 
     /** A node that is away cannot be told. Its replicas are made anew elsewhere, from those that are in sync. */
@@ -109,19 +116,19 @@ final class NodeDrainCommand implements Callable<Integer> {
             throws InterruptedException, ExecutionException, IOException {
         ReplicasOf replicas = replicas(topics, running);
         List<String> plan = plan(
-                "Node " + node + " is away. Other nodes get copies instead of it: "
+                "Broker " + node + " is down. Replicas to rebuild on other brokers: "
                         + Wording.count(replicas.moves().size(), "partition"),
                 replicas);
         if (replicas.moves().isEmpty()) {
             plan.forEach(console::note);
-            console.say("Nothing more can be moved now.");
+            console.say("No more replicas can be moved at this time.");
             return;
         }
         Confirmation.require(console, plan, yes);
         topics.admin().alterPartitionReassignments(replicas.moves()).all().get();
-        console.say("Other nodes copy what node " + node
-                + " had; 'millrace cluster status' shows when they have it, and 'millrace node remove " + node
-                + "' takes it out then.");
+        console.say("Rebuilding the replicas of broker " + node
+                + " on other brokers. Run 'millrace cluster status' to check progress. When it has no replicas"
+                + " left, run 'millrace broker remove " + node + "'.");
     }
 
     private ReplicasOf replicas(Topics topics, Set<Integer> running) throws InterruptedException, ExecutionException {
@@ -144,17 +151,17 @@ final class NodeDrainCommand implements Callable<Integer> {
         List<String> plan = new ArrayList<>();
         plan.add(moving);
         if (!replicas.onTheWay().isEmpty()) {
-            plan.add("  " + Wording.count(replicas.onTheWay().size(), "partition") + " on the way already: "
+            plan.add("  " + Wording.count(replicas.onTheWay().size(), "partition") + " already being reassigned: "
                     + Wording.names(replicas.onTheWay()));
         }
         if (!replicas.staying().isEmpty()) {
             plan.add("  " + Wording.count(replicas.staying().size(), "partition")
-                    + " cannot go before another node joins, for every other node that runs has a replica already: "
-                    + Wording.names(replicas.staying()));
+                    + " cannot be moved until another broker joins, because every other live broker already has a"
+                    + " replica: " + Wording.names(replicas.staying()));
         }
         if (!replicas.offline().isEmpty()) {
             plan.add("  " + Wording.count(replicas.offline().size(), "partition")
-                    + " cannot be copied while nobody leads them: " + Wording.names(replicas.offline()));
+                    + " cannot be moved without a leader: " + Wording.names(replicas.offline()));
         }
         return plan;
     }

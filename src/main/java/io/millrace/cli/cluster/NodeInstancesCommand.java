@@ -23,7 +23,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Says how many instances a node's partitions are spread over, and changes that while the node runs. */
-@Command(name = "instances", description = "Show or change over how many instances a node spreads its partitions.")
+@Command(
+        name = "instances",
+        description = "Show or set partition.instances, the number of threads that own a broker's partitions.")
 final class NodeInstancesCommand implements Callable<Integer> {
     private static final String INSTANCES = "partition.instances";
 
@@ -32,10 +34,10 @@ final class NodeInstancesCommand implements Callable<Integer> {
     @Mixin
     private ClientOptions client = new ClientOptions();
 
-    @Parameters(paramLabel = "node", description = "Number of the node.")
+    @Parameters(paramLabel = "broker-id", description = "Broker ID.")
     private int node;
 
-    @Option(names = "--set", paramLabel = "n", description = "Spread the partitions over so many from now on.")
+    @Option(names = "--set", paramLabel = "n", description = "New number of partition instances.")
     private Optional<Integer> count = Optional.empty();
 
     NodeInstancesCommand(Console console) {
@@ -53,8 +55,8 @@ final class NodeInstancesCommand implements Callable<Integer> {
                         .all()
                         .get();
             }
-            console.say("Node " + node + " spreads its partitions over "
-                    + Wording.count(instances(topics.admin(), resource), "instance") + ".");
+            console.say("Broker " + node + " uses "
+                    + Wording.count(instances(topics.admin(), resource), "partition instance") + ".");
         }
         return ExitCode.OK;
     }
@@ -63,7 +65,8 @@ final class NodeInstancesCommand implements Callable<Integer> {
         var configs = admin.describeConfigs(List.of(resource)).all().get();
         ConfigEntry instances = Objects.requireNonNull(configs.get(resource)).get(INSTANCES);
         if (instances == null) {
-            throw CommandFailure.failed("Node " + resource.name() + " has no instances: it is not a node of Millrace.");
+            throw CommandFailure.failed(
+                    "Broker " + resource.name() + " has no partition.instances config. It is not a Millrace broker.");
         }
         return Integer.parseInt(instances.value());
     }

@@ -11,14 +11,14 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** Takes a node that is stopped and holds nothing out of the cluster. */
-@Command(name = "remove", description = "Take a drained and stopped node out of the cluster.")
+@Command(name = "remove", description = "Remove a drained and stopped broker from the cluster.")
 final class NodeRemoveCommand implements Callable<Integer> {
     private final Console console;
 
     @Mixin
     private ClientOptions client = new ClientOptions();
 
-    @Parameters(paramLabel = "node", description = "Number of the node.")
+    @Parameters(paramLabel = "broker-id", description = "Broker ID.")
     private int node;
 
     NodeRemoveCommand(Console console) {
@@ -30,7 +30,7 @@ final class NodeRemoveCommand implements Callable<Integer> {
         try (Topics topics = Topics.connect(client)) {
             topics.admin().unregisterBroker(node).all().get();
         }
-        console.say("Node " + node + " is no part of the cluster any more.");
+        console.say("Removed broker " + node + " from the cluster.");
         return ExitCode.OK;
     }
 }

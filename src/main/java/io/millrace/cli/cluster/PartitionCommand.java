@@ -11,7 +11,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "partition",
         synopsisSubcommandLabel = "COMMAND",
-        description = "Move partitions between nodes and elect their leaders.")
+        description = "Reassign partitions and elect leaders.")
 public final class PartitionCommand implements Runnable {
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -24,6 +24,6 @@ public final class PartitionCommand implements Runnable {
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "Which partition command?");
+        throw new ParameterException(spec.commandLine(), "Missing partition subcommand.");
     }
 }

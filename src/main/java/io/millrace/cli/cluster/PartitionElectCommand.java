@@ -28,28 +28,33 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Elects leaders: the preferred ones, or after asking those that were not in sync and lose records. */
-@Command(name = "elect", description = "Elect the preferred leaders of partitions, or unclean ones after asking.")
+@Command(
+        name = "elect",
+        description = "Run a preferred or unclean leader election. An unclean election prompts for confirmation.")
 final class PartitionElectCommand implements Callable<Integer> {
     private final Console console;
 
     @Mixin
     private ClientOptions client = new ClientOptions();
 
-    @Parameters(arity = "0..1", paramLabel = "topic", description = "Name of the topic; none for all topics.")
+    @Parameters(arity = "0..1", paramLabel = "topic", description = "Name of the topic. Default: all topics.")
     private Optional<String> topic = Optional.empty();
 
-    @Option(names = "--partition", paramLabel = "number", description = "Only this partition; repeatable.")
+    @Option(
+            names = "--partition",
+            paramLabel = "partition",
+            description = "Partition to elect a leader for. Repeatable. Default: all partitions.")
     private List<Integer> only = new ArrayList<>();
 
     @Option(
             names = "--unclean",
-            description =
-                    "Where no replica that was in sync is alive, let another one lead. Loses the records it lacks.")
+            description = "Elect an out-of-sync replica if no in-sync replica is alive. Records that the new leader"
+                    + " does not have are lost.")
     private boolean unclean;
 
     @Option(
             names = {"-y", "--yes"},
-            description = "Do not ask.")
+            description = "Skip the confirmation prompt.")
     private boolean yes;
 
     PartitionElectCommand(Console console) {
@@ -64,7 +69,8 @@ final class PartitionElectCommand implements Callable<Integer> {
                 String which = chosen == null ? "every partition without a leader" : chosen.toString();
                 Confirmation.require(
                         console,
-                        List.of("An unclean election of " + which + " loses, for good, what the new leader lacks."),
+                        List.of("An unclean leader election for " + which
+                                + " permanently loses the records that the new leader does not have."),
                         yes);
             }
             ElectionType type = unclean ? ElectionType.UNCLEAN : ElectionType.PREFERRED;
@@ -99,7 +105,7 @@ final class PartitionElectCommand implements Callable<Integer> {
                 failed.add(partition + ": " + failure.get().getMessage());
             }
         });
-        console.say("Elected a leader of " + Wording.count(elected.size(), "partition")
+        console.say("Completed leader election for " + Wording.count(elected.size(), "partition")
                 + (elected.isEmpty() ? "." : ": " + String.join(", ", elected) + "."));
         failed.forEach(console::note);
         return failed.isEmpty() ? ExitCode.OK : ExitCode.FAILED;

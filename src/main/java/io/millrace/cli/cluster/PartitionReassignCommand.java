@@ -35,9 +35,11 @@ import picocli.CommandLine.Parameters;
 /** Moves partitions of a topic to other nodes, after showing what moves; shows or takes back moves that are under way. */
 @Command(
         name = "reassign",
-        description =
-                "Move partitions of a topic to other nodes, after asking. Without --replicas or --cancel: show moves"
-                        + " that are under way; when there are none any more, take off the throttle.")
+        description = {
+            "Reassign the partitions of a topic to other brokers. Prompts for confirmation.",
+            "Without --replicas or --cancel, lists the reassignments in progress, and removes the"
+                    + " throttle when all are complete."
+        })
 final class PartitionReassignCommand implements Callable<Integer> {
     private final Console console;
 
@@ -47,30 +49,33 @@ final class PartitionReassignCommand implements Callable<Integer> {
     @Parameters(paramLabel = "topic", description = "Name of the topic.")
     private String name = "";
 
-    @Option(names = "--partition", paramLabel = "number", description = "Only this partition; repeatable.")
+    @Option(
+            names = "--partition",
+            paramLabel = "partition",
+            description = "Partition to reassign. Repeatable. Default: all partitions.")
     private List<Integer> only = new ArrayList<>();
 
     @Option(
             names = "--replicas",
             split = ",",
-            paramLabel = "node",
-            description = "Nodes that are to hold the partitions, preferred leader first.")
+            paramLabel = "broker-id",
+            description = "Comma-separated IDs of the target brokers, with the preferred leader first.")
     private List<Integer> replicas = new ArrayList<>();
 
     @Option(
             names = "--throttle",
             paramLabel = "rate",
             converter = ByteCount.class,
-            description = "Move at most so many bytes a second over each node, such as 50MB; less than what is written"
-                    + " never ends.")
+            description = "Replication throttle in bytes per second per broker, such as 50MB. If it is below the"
+                    + " produce rate, the reassignment never completes.")
     private Optional<Long> throttle = Optional.empty();
 
-    @Option(names = "--cancel", description = "Take back moves that are under way.")
+    @Option(names = "--cancel", description = "Cancel the reassignments in progress.")
     private boolean cancel;
 
     @Option(
             names = {"-y", "--yes"},
-            description = "Do not ask.")
+            description = "Skip the confirmation prompt.")
     private boolean yes;
 
     PartitionReassignCommand(Console console) {
@@ -80,10 +85,10 @@ final class PartitionReassignCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException, ExecutionException, IOException {
         if (cancel && !replicas.isEmpty()) {
-            throw CommandFailure.usage("--cancel takes back moves and --replicas begins them; give only one.");
+            throw CommandFailure.usage("--cancel and --replicas cannot be used together.");
         }
         if (throttle.isPresent() && (replicas.isEmpty() || throttle.get() <= 0)) {
-            throw CommandFailure.usage("--throttle takes bytes a second, at least 1, and goes with --replicas.");
+            throw CommandFailure.usage("--throttle requires --replicas and must be at least 1 byte per second.");
         }
         try (Topics topics = Topics.connect(client)) {
             TopicDescription topic =
@@ -122,7 +127,7 @@ final class PartitionReassignCommand implements Callable<Integer> {
     private void show(Topics topics, Map<TopicPartition, PartitionReassignment> underWay)
             throws InterruptedException, ExecutionException {
         if (underWay.isEmpty()) {
-            console.note("No partition of " + name + " is on its way.");
+            console.note("No reassignments are in progress for topic " + name + ".");
             takeOffThrottle(topics);
             return;
         }
@@ -137,20 +142,20 @@ final class PartitionReassignCommand implements Callable<Integer> {
         Map<TopicPartition, Optional<NewPartitionReassignment>> changes = new HashMap<>();
         underWay.keySet().forEach(partition -> changes.put(partition, Optional.empty()));
         topics.admin().alterPartitionReassignments(changes).all().get();
-        console.say("Took back " + Wording.count(changes.size(), "move") + " of topic " + name + ".");
+        console.say("Canceled " + Wording.count(changes.size(), "reassignment") + " of topic " + name + ".");
         takeOffThrottle(topics);
     }
 
     private void takeOffThrottle(Topics topics) throws InterruptedException, ExecutionException {
         if (only.isEmpty() && new ReassignmentThrottle(topics.admin(), name).remove()) {
-            console.say("The throttle of topic " + name + " is off.");
+            console.say("Removed the replication throttle of topic " + name + ".");
         }
     }
 
     private void move(Topics topics, List<TopicPartitionInfo> chosen, Set<TopicPartition> underWay)
             throws InterruptedException, ExecutionException, IOException {
         List<String> plan = new ArrayList<>();
-        plan.add("To be moved, while they are served:");
+        plan.add("These partitions will be reassigned while they stay online:");
         Map<TopicPartition, Optional<NewPartitionReassignment>> changes = new HashMap<>();
         for (TopicPartitionInfo partition : chosen) {
             List<Integer> present = partition.replicas().stream().map(Node::id).toList();
@@ -162,7 +167,7 @@ final class PartitionReassignCommand implements Callable<Integer> {
             changes.put(key, Optional.of(new NewPartitionReassignment(replicas)));
         }
         if (changes.isEmpty()) {
-            console.say("Nothing to move: all of it is on " + replicas + " already.");
+            console.say("Nothing to reassign: the partitions are already assigned to " + replicas + ".");
             return;
         }
         Set<Integer> running = topics.admin().describeCluster().nodes().get().stream()
@@ -170,14 +175,15 @@ final class PartitionReassignCommand implements Callable<Integer> {
                 .collect(Collectors.toSet());
         replicas.stream()
                 .filter(node -> !running.contains(node))
-                .forEach(node -> plan.add("  Node " + node + " is away: what it is to hold waits until it is back."));
+                .forEach(node ->
+                        plan.add("  Broker " + node + " is down. The reassignment cannot complete until it rejoins."));
         chosen.stream()
                 .filter(partition -> partition.leader() == null)
                 .forEach(partition -> plan.add("  " + name + "-" + partition.partition()
-                        + " is offline, and nobody can copy it until a node that has its records is back."));
-        throttle.ifPresent(
-                rate -> plan.add("  at no more than " + rate + " bytes a second over each node, until 'millrace"
-                        + " partition reassign " + name + "' finds that all have arrived"));
+                        + " is offline. It cannot be replicated until a broker that has its records rejoins."));
+        throttle.ifPresent(rate -> plan.add("  Replication is throttled to " + rate
+                + " bytes per second per broker. When the reassignment is complete, run 'millrace partition"
+                + " reassign " + name + "' to remove the throttle."));
         Confirmation.require(console, plan, yes);
         if (throttle.isPresent()) {
             new ReassignmentThrottle(topics.admin(), name).set(chosen, replicas, running, throttle.get());
@@ -190,7 +196,7 @@ final class PartitionReassignCommand implements Callable<Integer> {
             }
             throw refused;
         }
-        console.say("Moving " + Wording.count(changes.size(), "partition") + " of topic " + name
-                + "; 'millrace partition reassign " + name + "' shows what is still on its way.");
+        console.say("Started reassigning " + Wording.count(changes.size(), "partition") + " of topic " + name
+                + ". Run 'millrace partition reassign " + name + "' to check progress.");
     }
 }

@@ -11,7 +11,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "dead-letter",
         synopsisSubcommandLabel = "COMMAND",
-        description = "Look at records that groups have given up, take them back, or discard them.")
+        description = "Inspect, redrive and discard dead-letter queue (DLQ) records.")
 public final class DeadLetterCommand implements Runnable {
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -27,6 +27,6 @@ public final class DeadLetterCommand implements Runnable {
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "Which dead-letter command?");
+        throw new ParameterException(spec.commandLine(), "Missing dead-letter subcommand.");
     }
 }

@@ -10,14 +10,16 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** Ends the redrive of a topic. */
-@Command(name = "cancel", description = "Cancel the redrive of a dead-letter topic; what is back stays there.")
+@Command(
+        name = "cancel",
+        description = "Cancel a running redrive. Records that were already redriven are not affected.")
 final class LetterCancelCommand implements Callable<Integer> {
     private final Console console;
 
     @Mixin
     private HttpOption http = new HttpOption();
 
-    @Parameters(paramLabel = "topic", description = "Dead-letter topic.")
+    @Parameters(paramLabel = "topic", description = "Name of the DLQ topic.")
     private String topic = "";
 
     LetterCancelCommand(Console console) {
@@ -30,9 +32,9 @@ final class LetterCancelCommand implements Callable<Integer> {
         String state = task.getString("state");
         console.say(
                 state.equals("none")
-                        ? "Nobody has redriven letters of " + topic + "."
-                        : "The redrive of " + topic + " is " + state + ", after "
-                                + Wording.count(task.getLong("redriven"), "letter") + ".");
+                        ? "No redrive has been started for " + topic + "."
+                        : "The redrive of " + topic + " is " + state + ", with "
+                                + Wording.count(task.getLong("redriven"), "record") + " redriven.");
         return ExitCode.OK;
     }
 }

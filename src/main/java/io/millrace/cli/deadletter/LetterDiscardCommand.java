@@ -13,8 +13,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "discard",
         description = {
-            "Settle dead letters without taking them back; their records stay in the topic.",
-            "Only counts them without --execute."
+            "Mark DLQ records as resolved without redriving them. The records stay in the DLQ topic.",
+            "Without --execute, only counts the matching records."
         })
 final class LetterDiscardCommand implements Callable<Integer> {
     private final Console console;
@@ -25,7 +25,7 @@ final class LetterDiscardCommand implements Callable<Integer> {
     @Mixin
     private LetterSelection selection = new LetterSelection();
 
-    @Option(names = "--execute", description = "Carry it out.")
+    @Option(names = "--execute", description = "Discard the records. Without this option, the command is a dry run.")
     private boolean execute;
 
     LetterDiscardCommand(Console console) {
@@ -49,8 +49,11 @@ final class LetterDiscardCommand implements Callable<Integer> {
             console.say(selection.noneOpen());
             return ExitCode.OK;
         }
-        String letters = (done.getBoolean("complete", true) ? "" : "More than ") + Wording.count(count, "letter");
-        console.say(execute ? "Discarded " + letters + "." : letters + " would be discarded; --execute does it.");
+        String letters = (done.getBoolean("complete", true) ? "" : "More than ") + Wording.count(count, "record");
+        console.say(
+                execute
+                        ? "Discarded " + letters + "."
+                        : letters + " would be discarded. Add --execute to discard them.");
         return ExitCode.OK;
     }
 }

@@ -10,7 +10,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** Lists dead-letter topics. */
-@Command(name = "list", description = "List dead-letter topics with the number of open letters.")
+@Command(name = "list", description = "List DLQ topics and their unresolved record counts.")
 final class LetterListCommand implements Callable<Integer> {
     private final Console console;
 
@@ -23,7 +23,7 @@ final class LetterListCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        Table table = new Table("topic", "open", "groups");
+        Table table = new Table("topic", "unresolved", "groups");
         http.node().ask("/admin/dead-letters").getJsonArray("topics").stream()
                 .map(JsonObject.class::cast)
                 .forEach(topic -> table.row(

@@ -16,8 +16,9 @@ import picocli.CommandLine.Option;
 @Command(
         name = "redrive",
         description = {
-            "Take dead letters back to where they are wanted: share groups get the record in its place, others a copy.",
-            "Always shows the plan; changes nothing without --execute."
+            "Redrive DLQ records. For a share group, the original record is redelivered in place."
+                    + " Otherwise, a copy is appended to the source topic.",
+            "Shows the plan, and changes nothing unless you add --execute."
         })
 final class LetterRedriveCommand implements Callable<Integer> {
     private final Console console;
@@ -30,17 +31,20 @@ final class LetterRedriveCommand implements Callable<Integer> {
 
     @Option(
             names = "--to",
-            paramLabel = "where",
-            description = "group, source, or the name of a topic behind 'topic:'.")
+            paramLabel = "destination",
+            description = "Destination: group (redeliver in place), source (copy to the source topic) or topic:NAME."
+                    + " Default: depends on the group type.")
     private Optional<String> to = Optional.empty();
 
-    @Option(names = "--rate", paramLabel = "n", description = "Letters in a second; default 100.")
+    @Option(names = "--rate", paramLabel = "n", description = "Maximum records per second. Default: 100.")
     private Optional<Integer> rate = Optional.empty();
 
-    @Option(names = "--again", description = "Also letters that came back three times already.")
+    @Option(
+            names = {"--force", "--again"},
+            description = "Include records that have already been redriven three times.")
     private boolean again;
 
-    @Option(names = "--execute", description = "Carry the plan out.")
+    @Option(names = "--execute", description = "Apply the plan. Without this option, the command is a dry run.")
     private boolean execute;
 
     LetterRedriveCommand(Console console) {
@@ -69,25 +73,26 @@ final class LetterRedriveCommand implements Callable<Integer> {
         }
         show(plan);
         if (!execute) {
-            console.say("Nothing was changed; --execute carries this out.");
+            console.say("Nothing was changed. Add --execute to apply this plan.");
             return ExitCode.OK;
         }
         JsonObject done = http.node().post(path, wish);
         if (done.containsKey("state")) {
-            console.say("It has begun; 'dead-letter cancel " + selection.topic() + "' ends it.");
+            console.say(
+                    "Started the redrive. To cancel it, run 'millrace dead-letter cancel " + selection.topic() + "'.");
         } else {
-            console.say("Took " + Wording.count(done.getLong("redriven"), "letter") + " back.");
+            console.say("Redrove " + Wording.count(done.getLong("redriven"), "record") + ".");
             done.getJsonArray("failures").forEach(failure -> console.note(String.valueOf(failure)));
         }
         return ExitCode.OK;
     }
 
     private void show(JsonObject plan) {
-        Table table = new Table("letters", "to", "read by");
+        Table table = new Table("records", "destination", "consumed by");
         plan.getJsonArray("in_place").stream()
                 .map(JsonObject.class::cast)
                 .forEach(one -> table.row(
-                        one.getLong("letters"), "group " + one.getString("group") + ", in place", "nobody else"));
+                        one.getLong("letters"), "group " + one.getString("group") + ", in place", "this group only"));
         plan.getJsonArray("copies").stream()
                 .map(JsonObject.class::cast)
                 .forEach(one -> table.row(

@@ -10,26 +10,27 @@ import picocli.CommandLine.Parameters;
 
 /** Which letters of a topic are meant. Confined to its command. */
 final class LetterSelection {
-    @Parameters(index = "0", paramLabel = "topic", description = "Dead-letter topic.")
+    @Parameters(index = "0", paramLabel = "topic", description = "Name of the DLQ topic.")
     private String topic = "";
 
     @Parameters(
             index = "1..*",
             arity = "0..*",
             paramLabel = "partition:offset",
-            description = "Some letters, as 'dead-letter show' names them.")
+            description = "DLQ records to select, as printed by 'dead-letter show'.")
     private List<String> letters = List.of();
 
-    @Option(names = "--all", description = "Every open letter.")
+    @Option(names = "--all", description = "Select all unresolved records.")
     private boolean all;
 
     @Option(
             names = "--filter",
             paramLabel = "expression",
-            description = "Open letters that an expression in CEL wants, such as headers['dlq.reason'] == 'rejected'.")
+            description = "Select the unresolved records that match a CEL expression, such as headers['dlq.reason'] =="
+                    + " 'rejected'.")
     private Optional<String> filter = Optional.empty();
 
-    @Option(names = "--max", paramLabel = "n", description = "So many letters at most.")
+    @Option(names = "--max", paramLabel = "n", description = "Maximum number of records to select.")
     private Optional<Long> max = Optional.empty();
 
     String topic() {
@@ -38,13 +39,13 @@ final class LetterSelection {
 
     /** What to say where no letter is meant. */
     String noneOpen() {
-        return "Nothing to do: no open letter of " + topic + " is meant. 'millrace dead-letter show " + topic
-                + "' lists what is open.";
+        return "Nothing to do: no unresolved records in " + topic + " match. Run 'millrace dead-letter show " + topic
+                + "' to list unresolved records.";
     }
 
     JsonObject toJson() {
         if ((letters.isEmpty() ? 0 : 1) + (all ? 1 : 0) + (filter.isPresent() ? 1 : 0) != 1) {
-            throw CommandFailure.usage("Say which letters: some as partition:offset, or --filter, or --all.");
+            throw CommandFailure.usage("Specify exactly one of: partition:offset arguments, --filter or --all.");
         }
         JsonObject json = new JsonObject();
         if (!letters.isEmpty()) {
@@ -62,7 +63,8 @@ final class LetterSelection {
         JsonArray places = new JsonArray();
         for (String letter : letters) {
             if (!letter.matches("\\d{1,9}:\\d{1,18}")) {
-                throw CommandFailure.usage("'" + letter + "' is no letter: write partition:offset, as in 0:17.");
+                throw CommandFailure.usage(
+                        "Invalid DLQ record '" + letter + "'. Expected partition:offset, such as 0:17.");
             }
             String[] parts = letter.split(":", 2);
             places.add(new JsonObject()

@@ -13,7 +13,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Prints letters, each beside its error. */
-@Command(name = "show", description = "Print open dead letters, each with its error and its record.")
+@Command(name = "show", description = "Print unresolved DLQ records with their errors.")
 final class LetterShowCommand implements Callable<Integer> {
     private static final int MAX_PAGE = 1_000;
 
@@ -22,19 +22,19 @@ final class LetterShowCommand implements Callable<Integer> {
     @Mixin
     private HttpOption http = new HttpOption();
 
-    @Parameters(paramLabel = "topic", description = "Dead-letter topic.")
+    @Parameters(paramLabel = "topic", description = "Name of the DLQ topic.")
     private String topic = "";
 
     @Option(
             names = "--filter",
             paramLabel = "expression",
-            description = "Only letters that an expression in CEL wants.")
+            description = "Print only the records that match a CEL expression.")
     private Optional<String> filter = Optional.empty();
 
     @Option(
             names = "--limit",
             paramLabel = "n",
-            description = "So many at most; default ${DEFAULT-VALUE}.",
+            description = "Maximum number of records to print. Default: ${DEFAULT-VALUE}.",
             defaultValue = "20")
     private int limit;
 
@@ -59,7 +59,7 @@ final class LetterShowCommand implements Callable<Integer> {
             next = found.getJsonObject("next");
         }
         if (next != null) {
-            console.say("There may be more: --limit shows them.");
+            console.say("There may be more records. Increase --limit to see them.");
         }
         return ExitCode.OK;
     }

@@ -12,7 +12,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "group",
         synopsisSubcommandLabel = "COMMAND",
-        description = "List, describe and delete groups, show their tasks and their history, and move their offsets.")
+        description = "Manage consumer groups, share groups and Kafka Streams applications.")
 public final class GroupCommand implements Runnable {
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -31,6 +31,6 @@ public final class GroupCommand implements Runnable {
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "Which group command?");
+        throw new ParameterException(spec.commandLine(), "Missing group subcommand.");
     }
 }

@@ -19,48 +19,56 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "dead-letter",
         description = {
-            "Write records that a group cannot work on to its dead-letter topic, and have it go on behind them.",
-            "Always shows the plan; changes nothing without --execute."
+            "Send records that a consumer group cannot process to its DLQ, and move its committed offset"
+                    + " past them.",
+            "Shows the plan, and changes nothing unless you add --execute."
         })
 final class GroupDeadLetterCommand implements Callable<Integer> {
     private final Console console;
 
-    @Parameters(index = "0", paramLabel = "group", description = "Id of the group.")
+    @Parameters(index = "0", paramLabel = "group", description = "Group ID.")
     private String groupId = "";
 
-    @Parameters(index = "1", paramLabel = "topic:partition", description = "Where the records are.")
+    @Parameters(
+            index = "1",
+            paramLabel = "topic:partition",
+            description = "Partition that contains the records, such as orders:0.")
     private String place = "";
 
-    @Parameters(index = "2..*", arity = "1..*", paramLabel = "offset", description = "The records.")
+    @Parameters(index = "2..*", arity = "1..*", paramLabel = "offset", description = "Offsets of the records.")
     private List<Long> offsets = List.of();
 
-    @Option(
-            names = "--error",
-            paramLabel = "text",
-            description = "What is wrong with them, for whoever looks at the letters.")
+    @Option(names = "--error", paramLabel = "text", description = "Error message to store with the DLQ records.")
     private String error = "";
 
     @Option(
-            names = "--stay",
-            description =
-                    "Leave the position of the group where it is. Else the next owner of the partition begins behind them.")
+            names = "--no-advance",
+            description = "Do not change the committed offset. By default, the next owner of the partition starts after"
+                    + " these records.")
     private boolean stay;
 
     @Mixin
     private NodeOptions http = new NodeOptions();
 
-    @Option(names = "--execute", description = "Carry the plan out.")
+    @Option(names = "--execute", description = "Apply the plan. Without this option, the command is a dry run.")
     private boolean execute;
 
     GroupDeadLetterCommand(Console console) {
         this.console = console;
     }
 
+    /** The former name of {@code --no-advance}. */
+    @Option(names = "--stay", hidden = true)
+    void stay(boolean given) {
+        stay = given;
+    }
+
     @Override
     public Integer call() throws InterruptedException {
         int colon = place.lastIndexOf(':');
         if (colon < 1 || !place.substring(colon + 1).matches("\\d{1,9}")) {
-            throw CommandFailure.usage("'" + place + "' is no partition: write topic:partition, as in orders:0.");
+            throw CommandFailure.usage(
+                    "Invalid partition '" + place + "'. Expected topic:partition, such as orders:0.");
         }
         JsonObject wish = new JsonObject()
                 .put("topic", place.substring(0, colon))
@@ -72,13 +80,14 @@ final class GroupDeadLetterCommand implements Callable<Integer> {
         JsonObject done = http.node().post(path, wish);
         JsonObject position = done.getJsonObject("position");
         console.line(Wording.count(done.getLong("letters"), "record") + " to " + done.getString("dead_letter_topic")
-                + "; position of " + groupId + " in " + place + ": " + shown(position, "before") + " -> "
+                + "; committed offset of " + groupId + " for " + place + ": " + shown(position, "before") + " -> "
                 + shown(position, "after"));
         if (!done.getJsonArray("missing").isEmpty()) {
-            console.note("There is no record at " + done.getJsonArray("missing").encode() + ".");
+            console.note("No records found at offsets "
+                    + done.getJsonArray("missing").encode() + ".");
         }
         if (!execute) {
-            console.say("Nothing was changed; --execute carries this out.");
+            console.say("Nothing was changed. Add --execute to apply this plan.");
         }
         return ExitCode.OK;
     }

@@ -19,19 +19,19 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Deletes groups with their committed offsets, after showing what goes and asking. */
-@Command(name = "delete", description = "Delete groups without members and all their offsets, after asking.")
+@Command(name = "delete", description = "Delete empty groups and their committed offsets. Prompts for confirmation.")
 final class GroupDeleteCommand implements Callable<Integer> {
     private final Console console;
 
     @Mixin
     private ClientOptions client = new ClientOptions();
 
-    @Parameters(arity = "1..*", paramLabel = "group", description = "Id of the group.")
+    @Parameters(arity = "1..*", paramLabel = "group", description = "Group ID.")
     private List<String> groupIds = List.of();
 
     @Option(
             names = {"-y", "--yes"},
-            description = "Do not ask.")
+            description = "Skip the confirmation prompt.")
     private boolean yes;
 
     GroupDeleteCommand(Console console) {
@@ -41,15 +41,16 @@ final class GroupDeleteCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException, ExecutionException, IOException {
         try (Groups groups = Groups.connect(client)) {
-            List<String> plan = new ArrayList<>(List.of("To be deleted for good, with all offsets:"));
+            List<String> plan =
+                    new ArrayList<>(List.of("These groups and their committed offsets will be permanently deleted:"));
             for (ConsumerGroupDescription group : groups.describe(groupIds).values()) {
                 int offsets = groups.committed(group.groupId()).size();
                 plan.add("  " + group.groupId() + ": " + Wording.count(offsets, "committed offset"));
                 StreamsState kept = StreamsState.of(group.groupId(), List.of(), groups.admin());
                 if (!kept.isEmpty()) {
-                    plan.add(
-                            "    The states of this application stay, in " + Wording.names(kept.topics())
-                                    + ". Delete those topics too, or it counts everything again on top of them when it is started.");
+                    plan.add("    The application's state remains in " + Wording.names(kept.topics())
+                            + ". Delete these topics too. Otherwise, a restarted application reprocesses all records on top"
+                            + " of the old state.");
                 }
             }
             Confirmation.require(console, plan, yes);
@@ -69,7 +70,8 @@ final class GroupDeleteCommand implements Callable<Integer> {
     }
 
     private static CommandFailure inUse(String groupId) {
-        return CommandFailure.failed("Group " + groupId + " has members and was not deleted: stop them first."
-                + " 'millrace group members " + groupId + "' shows them.");
+        return CommandFailure.failed("Group " + groupId
+                + " has active members and was not deleted. Stop them first. Run 'millrace group members " + groupId
+                + "' to list them.");
     }
 }

@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Shows groups: their state, and where they are in each partition. */
-@Command(name = "describe", description = "Show the state of groups and their offset in each partition.")
+@Command(name = "describe", description = "Show the state and committed offsets of groups.")
 final class GroupDescribeCommand implements Callable<Integer> {
     private static final String NOTHING = "-";
     private static final String UNKNOWN = "unknown";
@@ -35,12 +35,13 @@ final class GroupDescribeCommand implements Callable<Integer> {
     @Mixin
     private ClientOptions client = new ClientOptions();
 
-    @Parameters(arity = "1..*", paramLabel = "group", description = "Id of the group.")
+    @Parameters(arity = "1..*", paramLabel = "group", description = "Group ID.")
     private List<String> groupIds = List.of();
 
     @Option(
             names = "--lag",
-            description = "Show how many records each partition still has for the group, and how old the first is.")
+            description =
+                    "Also show the lag of each partition, in records and as the age of the oldest unconsumed record.")
     private boolean lag;
 
     GroupDescribeCommand(Console console, Clock clock) {
@@ -109,10 +110,10 @@ final class GroupDescribeCommand implements Callable<Integer> {
         table.print(console);
         int unknown = lag ? partitions.size() - ends.size() : 0;
         if (unknown > 0) {
-            console.line("Lag in all: unknown, at least " + Wording.count(total, "record")
-                    + ". No leader responded for " + Wording.count(unknown, "partition") + ".");
+            console.line("Total lag: unknown, at least " + Wording.count(total, "record") + ". No leader responded for "
+                    + Wording.count(unknown, "partition") + ".");
         } else if (lag) {
-            console.line("Lag in all: " + Wording.count(total, "record"));
+            console.line("Total lag: " + Wording.count(total, "record"));
         }
         return unknown == 0;
     }

@@ -18,13 +18,13 @@ import picocli.CommandLine.Parameters;
 /** Shows the latest rebalances of a group with their reasons, which Kafka's protocol has no request for. */
 @Command(
         name = "history",
-        description = "Show the latest rebalances of a group: when, why, how long. Asks the HTTP port of a node.")
+        description = "Show the time, cause and duration of a group's recent rebalances. Uses the HTTP API.")
 final class GroupHistoryCommand implements Callable<Integer> {
     private static final int GROUP_NOT_FOUND = 40404;
 
     private final Console console;
 
-    @Parameters(paramLabel = "group", description = "Id of the group.")
+    @Parameters(paramLabel = "group", description = "Group ID.")
     private String groupId = "";
 
     @Mixin
@@ -40,14 +40,13 @@ final class GroupHistoryCommand implements Callable<Integer> {
         NodeHttp.Answer answer = node.send("GET", "/admin/groups/" + NodeHttp.escaped(groupId) + "/history", "");
         if (answer.errorCode() == GROUP_NOT_FOUND) {
             throw CommandFailure.failed(
-                    "Group " + groupId + " does not exist. 'millrace group list' shows what there is.");
+                    "Group " + groupId + " does not exist. Run 'millrace group list' to list groups.");
         }
         JsonObject history = (JsonObject) node.expect(answer);
-        console.line("Group " + groupId + ": "
-                + Wording.count(history.getLong("count", 0L), "rebalance")
-                + " since this node took it over");
+        console.line("Group " + groupId + ": " + Wording.count(history.getLong("count", 0L), "rebalance")
+                + " since the current coordinator loaded the group");
         JsonArray rebalances = history.getJsonArray("rebalances", new JsonArray());
-        Table table = new Table("began", "took", "generation", "members", "asked for", "reasons");
+        Table table = new Table("started", "duration", "generation", "members", "expected", "reasons");
         for (int i = 0; i < rebalances.size(); i++) {
             JsonObject rebalance = rebalances.getJsonObject(i);
             table.row(

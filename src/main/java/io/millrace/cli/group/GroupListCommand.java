@@ -22,7 +22,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Lists consumer groups. */
-@Command(name = "list", description = "List consumer groups with their state.")
+@Command(name = "list", description = "List groups with their type and state.")
 final class GroupListCommand implements Callable<Integer> {
     private static final String INCOMPLETE =
             "The list is incomplete: the coordinator of some groups is down or did not respond. See 'millrace cluster status'.";
@@ -36,14 +36,14 @@ final class GroupListCommand implements Callable<Integer> {
             names = "--state",
             paramLabel = "state",
             split = ",",
-            description = "Only groups in these states: empty, stable, preparing-rebalance, completing-rebalance.")
+            description = "List only groups in these states: empty, stable, preparing-rebalance, completing-rebalance.")
     private Set<String> states = Set.of();
 
     @Option(
             names = "--type",
             paramLabel = "type",
             split = ",",
-            description = "Only groups of these types: classic, consumer, share, streams.")
+            description = "List only groups of these types: classic, consumer, share, streams.")
     private Set<String> types = Set.of();
 
     GroupListCommand(Console console) {
@@ -85,7 +85,7 @@ final class GroupListCommand implements Callable<Integer> {
     private static GroupState state(String text) {
         GroupState state = GroupState.parse(text.replace("-", ""));
         if (state == GroupState.UNKNOWN) {
-            throw CommandFailure.usage("There is no group state '" + text + "': see --help.");
+            throw CommandFailure.usage("Unknown group state '" + text + "'. See --help for valid states.");
         }
         return state;
     }
@@ -93,7 +93,7 @@ final class GroupListCommand implements Callable<Integer> {
     private static GroupType type(String text) {
         GroupType type = GroupType.parse(text);
         if (type == GroupType.UNKNOWN) {
-            throw CommandFailure.usage("There is no group type '" + text + "': see --help.");
+            throw CommandFailure.usage("Unknown group type '" + text + "'. See --help for valid types.");
         }
         return type;
     }

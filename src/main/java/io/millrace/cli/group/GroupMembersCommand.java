@@ -17,14 +17,14 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** Shows the members of a group and what each of them consumes. */
-@Command(name = "members", description = "Show the members of a group and their partitions.")
+@Command(name = "members", description = "Show the members of a group and their assigned partitions.")
 final class GroupMembersCommand implements Callable<Integer> {
     private final Console console;
 
     @Mixin
     private ClientOptions client = new ClientOptions();
 
-    @Parameters(paramLabel = "group", description = "Id of the group.")
+    @Parameters(paramLabel = "group", description = "Group ID.")
     private String groupId = "";
 
     GroupMembersCommand(Console console) {

@@ -32,8 +32,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "reset-offsets",
         description = {
-            "Move the committed offsets of a group that has no members.",
-            "Always shows the plan; changes nothing without --execute."
+            "Reset the committed offsets of a group. The group must have no active members.",
+            "Shows the plan, and changes nothing unless you add --execute."
         })
 final class GroupResetOffsetsCommand implements Callable<Integer> {
     private final Console console;
@@ -42,30 +42,33 @@ final class GroupResetOffsetsCommand implements Callable<Integer> {
     @Mixin
     private ClientOptions client = new ClientOptions();
 
-    @Parameters(paramLabel = "group", description = "Id of the group.")
+    @Parameters(paramLabel = "group", description = "Group ID.")
     private String groupId = "";
 
     @Option(
             names = "--to",
-            paramLabel = "position",
+            paramLabel = "target",
             converter = StartPosition.Converter.class,
-            description = "earliest, latest, an offset, @ and epoch milliseconds, or an ISO-8601 time.")
+            description = "Reset to earliest, latest, an offset, @<epoch milliseconds>, or an ISO-8601 timestamp.")
     private Optional<StartPosition> to = Optional.empty();
 
-    @Option(names = "--shift", paramLabel = "n", description = "So many records forward, or back when negative.")
+    @Option(
+            names = "--shift",
+            paramLabel = "n",
+            description = "Shift the committed offsets by n, which can be negative.")
     private Optional<Long> shift = Optional.empty();
 
     @Option(
             names = "--by-duration",
             paramLabel = "duration",
-            description = "To the first record of the last PT1H30M, P7D and the like.")
+            description = "Reset to the offsets from this long ago, such as PT1H30M or P7D.")
     private Optional<Duration> byDuration = Optional.empty();
 
     @Option(
             names = "--topic",
             paramLabel = "topic",
-            description =
-                    "Topic, or topic:0,2 for some partitions; repeatable. Default: whatever the group has committed.")
+            description = "Topic to reset, or topic:0,2 for specific partitions. Repeatable. Default: all partitions"
+                    + " with committed offsets.")
     private List<String> topics = List.of();
 
     /** What becomes of the states of an application of Kafka Streams. */
@@ -77,18 +80,18 @@ final class GroupResetOffsetsCommand implements Callable<Integer> {
     @Option(
             names = "--state",
             paramLabel = "keep|delete",
-            description =
-                    "For an application of Kafka Streams: whether its states stay, and records that it reads again count twice, or go with its internal topics.")
+            description = "For a Kafka Streams application: keep its state, so that reprocessed records are counted"
+                    + " twice, or delete the state along with its internal topics.")
     private Optional<State> state = Optional.empty();
 
     @Option(
             names = "--keep-topic",
             paramLabel = "topic",
             split = ",",
-            description = "With --state: a topic that belongs to another application.")
+            description = "With --state, exclude this topic because it belongs to another application.")
     private List<String> keptTopics = List.of();
 
-    @Option(names = "--execute", description = "Carry the plan out.")
+    @Option(names = "--execute", description = "Apply the plan. Without this option, the command is a dry run.")
     private boolean execute;
 
     GroupResetOffsetsCommand(Console console, Clock clock) {
@@ -114,8 +117,8 @@ final class GroupResetOffsetsCommand implements Callable<Integer> {
                     : chosenPartitions(groups);
             if (partitions.isEmpty()) {
                 groups.describe(List.of(groupId)); // Fails when there is none, with the name that was meant.
-                throw CommandFailure.failed(
-                        "Group " + groupId + " has committed nothing: say with --topic which offsets to set.");
+                throw CommandFailure.failed("Group " + groupId
+                        + " has no committed offsets. Use --topic to select the partitions to reset.");
             }
             SortedMap<TopicPartition, Long> plan = plan(groups, partitions, committed, target);
             show(plan, committed);
@@ -124,11 +127,11 @@ final class GroupResetOffsetsCommand implements Callable<Integer> {
             }
             toDelete.ifPresent(deleted -> deleted.plan().forEach(console::say));
             if (!execute) {
-                console.say("Nothing was changed; --execute carries this out.");
+                console.say("Nothing was changed. Add --execute to apply this plan.");
                 return ExitCode.OK;
             }
             groups.move(groupId, plan);
-            console.say("Moved " + Wording.count(plan.size(), "offset") + " of group " + groupId + ".");
+            console.say("Reset " + Wording.count(plan.size(), "offset") + " of group " + groupId + ".");
             if (toDelete.isPresent()) {
                 toDelete.get().delete().forEach(console::say);
             }
@@ -138,15 +141,15 @@ final class GroupResetOffsetsCommand implements Callable<Integer> {
 
     private void noteState(Groups groups) throws InterruptedException, ExecutionException {
         if (!StreamsState.namedLike(groupId, groups.admin()).isEmpty()) {
-            console.note(
-                    "If " + groupId + " is a Kafka Streams application, it keeps its state and adds the records that"
-                            + " it reads again. --state delete also deletes its internal topics.");
+            console.note("If " + groupId
+                    + " is a Kafka Streams application, it keeps its state and applies reprocessed records on top"
+                    + " of it. Use --state delete to also delete its internal topics.");
         }
     }
 
     private OffsetTarget target() {
         if (Stream.of(to, shift, byDuration).filter(Optional::isPresent).count() != 1) {
-            throw CommandFailure.usage("Say where to: give one of --to, --shift and --by-duration.");
+            throw CommandFailure.usage("Specify exactly one of --to, --shift or --by-duration.");
         }
         if (shift.isPresent()) {
             return new OffsetTarget.Shift(shift.get());
@@ -161,8 +164,8 @@ final class GroupResetOffsetsCommand implements Callable<Integer> {
     private void requireNoMembers(Groups groups) throws InterruptedException, ExecutionException {
         Optional<GroupState> state = groups.find(groupId).map(ConsumerGroupDescription::groupState);
         if (state.isPresent() && state.get() != GroupState.EMPTY && state.get() != GroupState.DEAD) {
-            throw CommandFailure.failed("Group " + groupId + " has members (" + state.get()
-                    + ") that would overwrite the offsets: stop them first.");
+            throw CommandFailure.failed("Group " + groupId + " has active members (state " + state.get()
+                    + ") that would overwrite the offsets. Stop them first.");
         }
     }
 
@@ -184,12 +187,13 @@ final class GroupResetOffsetsCommand implements Callable<Integer> {
         List<Integer> numbers = new ArrayList<>();
         for (String part : list.split(",", -1)) {
             if (!part.matches("\\d{1,9}")) {
-                throw CommandFailure.usage("'" + part + "' is not a partition of " + topic + ": write topic:0,2.");
+                throw CommandFailure.usage(
+                        "Invalid partition '" + part + "' for topic " + topic + ". Expected a list such as topic:0,2.");
             }
             int number = Integer.parseInt(part);
             if (number >= count) {
-                throw CommandFailure.failed("Topic " + topic + " has no partition " + number + ": it has "
-                        + Wording.count(count, "partition") + ", counted from 0.");
+                throw CommandFailure.failed("Topic " + topic + " has no partition " + number + ". It has "
+                        + Wording.count(count, "partition") + ", numbered from 0.");
             }
             numbers.add(number);
         }

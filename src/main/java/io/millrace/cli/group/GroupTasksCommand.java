@@ -31,8 +31,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "tasks",
         description = {
-            "Show the tasks of a Kafka Streams application with group.protocol=streams: which instance runs them, and how far the"
-                    + " copies of their states are behind."
+            "Show the subtopologies, task assignment and standby lag of a Kafka Streams application that"
+                    + " uses group.protocol=streams."
         })
 final class GroupTasksCommand implements Callable<Integer> {
     private static final String NOTHING = "-";
@@ -45,7 +45,7 @@ final class GroupTasksCommand implements Callable<Integer> {
     @Mixin
     private ClientOptions client = new ClientOptions();
 
-    @Parameters(paramLabel = "group", description = "Id of the group: the application.id.")
+    @Parameters(paramLabel = "group", description = "Group ID (the application.id).")
     private String groupId = "";
 
     GroupTasksCommand(Console console) {
@@ -58,9 +58,9 @@ final class GroupTasksCommand implements Callable<Integer> {
             Optional<StreamsGroupDescription> group = new StreamsGroups(groups.admin()).describe(groupId);
             if (group.isEmpty()) {
                 groups.describe(List.of(groupId)); // Says so where there is no group at all.
-                throw CommandFailure.failed(
-                        "Group " + groupId + " is no Kafka Streams application with group.protocol=streams."
-                                + " 'millrace group members " + groupId + "' shows its members.");
+                throw CommandFailure.failed("Group " + groupId
+                        + " is not a Kafka Streams application with group.protocol=streams. Run 'millrace group members "
+                        + groupId + "' to list its members.");
             }
             show(group.get());
             if (group.get().groupState() == GroupState.NOT_READY) {
@@ -73,7 +73,7 @@ final class GroupTasksCommand implements Callable<Integer> {
 
     private void show(StreamsGroupDescription group) {
         console.line("Group " + group.groupId() + ", " + group.groupState());
-        Table parts = new Table("part", "reads", "writes", "state");
+        Table parts = new Table("subtopology", "sources", "repartition sinks", "changelogs");
         group.subtopologies().stream()
                 .sorted(Comparator.comparing(StreamsGroupSubtopologyDescription::subtopologyId))
                 .forEach(part -> parts.row(
@@ -85,7 +85,7 @@ final class GroupTasksCommand implements Callable<Integer> {
                         named(part.stateChangelogTopics().keySet())));
         parts.print(console);
         console.line("");
-        Table tasks = new Table("task", "role", "instance", "client", "host", "behind");
+        Table tasks = new Table("task", "role", "instance", "client", "host", "lag");
         rows(group).forEach((task, rows) -> rows.forEach(row -> tasks.row(row.toArray())));
         tasks.print(console);
     }
@@ -98,9 +98,9 @@ final class GroupTasksCommand implements Callable<Integer> {
                 .sorted()
                 .toList();
         return absent.isEmpty()
-                ? "There are no tasks yet: the log of each instance says why."
-                : "There are no tasks before these topics exist: " + String.join(", ", absent)
-                        + ". (Or you have no right to see them.)";
+                ? "No tasks are assigned yet. See the application logs for the reason."
+                : "No tasks can be assigned until these source topics exist: " + String.join(", ", absent)
+                        + ". If they do exist, you are not authorized to describe them.";
     }
 
     private static List<String> together(Collection<String> some, Collection<String> others) {

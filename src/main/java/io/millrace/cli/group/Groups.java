@@ -104,7 +104,7 @@ final class Groups implements AutoCloseable {
                 .map(GroupListing::groupId)
                 .toList();
         return CommandFailure.failed("Group " + groupId + " does not exist at " + bootstrap + "."
-                + NearNames.hint(groupId, known) + " 'millrace group list' shows what there is.");
+                + NearNames.hint(groupId, known) + " Run 'millrace group list' to list groups.");
     }
 
     /** Committed offsets of a group that has been looked for; partitions in order. */
@@ -188,7 +188,7 @@ final class Groups implements AutoCloseable {
                                     .allTopicNames()
                                     .get()
                                     .get(topic),
-                            "the answer names every topic that was asked for")
+                            "the response includes every requested topic")
                     .partitions()
                     .size();
         } catch (ExecutionException e) {
@@ -212,7 +212,7 @@ final class Groups implements AutoCloseable {
     }
 
     static <V> V known(Map<TopicPartition, V> values, TopicPartition partition) {
-        return Objects.requireNonNull(values.get(partition), "the answer names every partition that was asked for");
+        return Objects.requireNonNull(values.get(partition), "the response includes every requested partition");
     }
 
     @Override

@@ -27,7 +27,7 @@ record StreamsState(String application, List<String> topics, List<String> foreig
         for (String topic : kept) {
             if (!named.contains(topic)) {
                 throw CommandFailure.usage(
-                        "--keep-topic " + topic + " is not among the topics that are named after " + groupId + ".");
+                        "--keep-topic " + topic + " does not match the internal topic names of " + groupId + ".");
             }
         }
         own.removeAll(kept);
@@ -77,14 +77,16 @@ record StreamsState(String application, List<String> topics, List<String> foreig
     List<String> plan() {
         List<String> plan = new ArrayList<>(
                 topics.isEmpty()
-                        ? List.of(application + " has no internal topics that could be deleted.")
-                        : List.of("To be deleted for good: " + String.join(", ", topics) + ".", localState()));
+                        ? List.of(application + " has no internal topics to delete.")
+                        : List.of(
+                                "These internal topics will be permanently deleted: " + String.join(", ", topics) + ".",
+                                localState()));
         List<String> ambiguous =
                 topics.stream().filter(topic -> byName && fitsLongerId(topic)).toList();
         if (!ambiguous.isEmpty()) {
-            plan.add(
-                    "Warning: these names also fit an application with a longer ID whose group has expired or is hidden from you: "
-                            + String.join(", ", ambiguous) + ". Exclude its topics with --keep-topic.");
+            plan.add("Warning: these topics could also belong to an application with a longer ID whose group has"
+                    + " expired or is not visible to you: " + String.join(", ", ambiguous)
+                    + ". Exclude its topics with --keep-topic.");
         }
         if (!foreign.isEmpty()) {
             plan.add("Not deleted, because they may belong to another application: " + Wording.names(foreign) + ".");
@@ -106,6 +108,7 @@ record StreamsState(String application, List<String> topics, List<String> foreig
     }
 
     private static String localState() {
-        return "Each instance has to throw away its own copy before it starts: call KafkaStreams.cleanUp(), or delete its state.dir.";
+        return "Delete the local state of each instance before you restart it: call KafkaStreams.cleanUp(),"
+                + " or delete its state.dir.";
     }
 }

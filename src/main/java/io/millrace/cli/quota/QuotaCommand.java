@@ -11,7 +11,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "quota",
         synopsisSubcommandLabel = "COMMAND",
-        description = "Say how much clients may use: by user, client id, both, or address.")
+        description = "Manage client quotas for users, client IDs and IP addresses.")
 public final class QuotaCommand implements Runnable {
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -25,6 +25,6 @@ public final class QuotaCommand implements Runnable {
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "Which quota command?");
+        throw new ParameterException(spec.commandLine(), "Missing quota subcommand.");
     }
 }

@@ -16,7 +16,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** Takes all quotas of somebody away. */
-@Command(name = "delete", description = "Take all quotas of a user, client id or address away.")
+@Command(name = "delete", description = "Delete all quotas of a user, client ID or IP address.")
 final class QuotaDeleteCommand implements Callable<Integer> {
     private final Console console;
 
@@ -39,8 +39,8 @@ final class QuotaDeleteCommand implements Callable<Integer> {
                     .get()
                     .getOrDefault(entity, Map.of());
             if (quotas.isEmpty()) {
-                throw CommandFailure.failed("There are no quotas for " + QuotaOwner.describe(entity)
-                        + ". 'millrace quota list' shows all.");
+                throw CommandFailure.failed("No quotas found for " + QuotaOwner.describe(entity)
+                        + ". Run 'millrace quota list' to list all quotas.");
             }
             List<ClientQuotaAlteration.Op> changes = quotas.keySet().stream()
                     .map(name -> new ClientQuotaAlteration.Op(name, null))

@@ -36,7 +36,7 @@ final class QuotaListCommand implements Callable<Integer> {
                     .get();
             all.forEach((entity, quotas) -> byOwner.put(QuotaOwner.describe(entity), new TreeMap<>(quotas)));
         }
-        Table table = new Table("FOR", "QUOTA", "A SECOND");
+        Table table = new Table("entity", "quota", "value");
         byOwner.forEach((owner, quotas) -> quotas.forEach((name, rate) -> table.row(owner, name, plain(rate))));
         table.print(console);
         return ExitCode.OK;

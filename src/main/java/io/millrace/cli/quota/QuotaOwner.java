@@ -14,17 +14,21 @@ final class QuotaOwner {
 
     @Option(
             names = "--user",
-            paramLabel = "NAME",
-            description = "A user; <default> for all without a quota of their own.")
+            paramLabel = "name",
+            description = "User name, or <default> for all users without their own quota.")
     private String user = "";
 
     @Option(
             names = "--client-id",
-            paramLabel = "ID",
-            description = "A client id, alone or together with a user; <default> for all others.")
+            paramLabel = "id",
+            description =
+                    "Client ID, or <default> for all client IDs without their own quota. Can be combined with --user.")
     private String clientId = "";
 
-    @Option(names = "--ip", paramLabel = "ADDRESS", description = "An address; <default> for all others.")
+    @Option(
+            names = "--ip",
+            paramLabel = "address",
+            description = "IP address, or <default> for all addresses without their own quota.")
     private String address = "";
 
     ClientQuotaEntity entity() {
@@ -33,7 +37,7 @@ final class QuotaOwner {
         add(names, ClientQuotaEntity.CLIENT_ID, clientId);
         add(names, ClientQuotaEntity.IP, address);
         if (names.isEmpty()) {
-            throw CommandFailure.usage("Whose quota? Say --user, --client-id, both, or --ip.");
+            throw CommandFailure.usage("Specify a quota entity: --user, --client-id, both, or --ip.");
         }
         return new ClientQuotaEntity(names);
     }

@@ -22,9 +22,11 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "set",
         description = {
-            "Set quotas, for example: quota set --user ann producer_byte_rate=1MB",
-            "producer_byte_rate and consumer_byte_rate are bytes a second, request_percentage is the time of a thread,",
-            "controller_mutation_rate partitions created and deleted a second, connection_creation_rate (--ip only) connections a second."
+            "Set quotas for a user, client ID or IP address.",
+            "producer_byte_rate and consumer_byte_rate are in bytes per second. request_percentage is a"
+                    + " percentage of one thread's time. controller_mutation_rate is in partitions created or"
+                    + " deleted per second. connection_creation_rate (--ip only) is in connections per second.",
+            "  millrace quota set --user ann producer_byte_rate=1MB"
         })
 final class QuotaSetCommand implements Callable<Integer> {
     private final Console console;
@@ -35,7 +37,7 @@ final class QuotaSetCommand implements Callable<Integer> {
     @Mixin
     private QuotaOwner owner = new QuotaOwner();
 
-    @Parameters(arity = "1..*", paramLabel = "QUOTA=RATE", description = "What to limit, and to how much a second.")
+    @Parameters(arity = "1..*", paramLabel = "QUOTA=RATE", description = "Quota name and its limit.")
     private List<String> limits = new ArrayList<>();
 
     QuotaSetCommand(Console console) {
@@ -59,7 +61,7 @@ final class QuotaSetCommand implements Callable<Integer> {
                     .all()
                     .get();
         }
-        console.note("Set for " + QuotaOwner.describe(entity) + ": " + String.join(", ", limits));
+        console.note("Updated the quotas of " + QuotaOwner.describe(entity) + ": " + String.join(", ", limits));
         return ExitCode.OK;
     }
 
@@ -72,7 +74,8 @@ final class QuotaSetCommand implements Callable<Integer> {
                     Double.valueOf(
                             Quantity.plain(quota, limit.substring(equals + 1).strip())));
         } catch (NumberFormatException notNumber) {
-            throw CommandFailure.usage("'" + limit + "' is not QUOTA=RATE, such as producer_byte_rate=1MB.");
+            throw CommandFailure.usage(
+                    "Invalid quota '" + limit + "'. Expected QUOTA=RATE, such as producer_byte_rate=1MB.");
         }
     }
 }

@@ -34,8 +34,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "consume",
         description = {
-            "Print the records of a topic, up to its present end or, with --follow, as they come.",
-            "Reads without a consumer group, or as a member of one with --group."
+            "Print the records of a topic, up to the current end offset or continuously with --follow.",
+            "No consumer group is used unless you specify --group."
         })
 public final class ConsumeCommand implements Callable<Integer> {
     private final Console console;
@@ -51,64 +51,73 @@ public final class ConsumeCommand implements Callable<Integer> {
             names = "--from",
             paramLabel = "position",
             converter = StartPosition.Converter.class,
-            description = "beginning, end, an offset, @ and epoch milliseconds, or an ISO-8601 time."
-                    + " Default: end with --follow, else beginning.")
+            description = "Start position: beginning, end, an offset, @<epoch milliseconds>, or an ISO-8601 timestamp."
+                    + " Default: beginning, or end with --follow.")
     private Optional<StartPosition> from = Optional.empty();
 
-    @Option(names = "--tail", paramLabel = "n", description = "Start so many records before the end of each partition.")
+    @Option(names = "--tail", paramLabel = "n", description = "Start n records before the end of each partition.")
     private Optional<Long> tail = Optional.empty();
 
     @Option(
             names = {"-f", "--follow"},
-            description = "Go on with new records until interrupted.")
+            description = "Keep consuming new records until interrupted.")
     private boolean follow;
 
     @Option(
             names = {"-g", "--group"},
             paramLabel = "group",
-            description = "Read as a member of this group: from where it left off, committing what was printed.")
+            description = "Join this consumer group, start at its committed offsets, and commit the printed records.")
     private Optional<String> group = Optional.empty();
 
-    @Option(names = "--partition", paramLabel = "n", split = ",", description = "Only these partitions.")
+    @Option(
+            names = "--partition",
+            paramLabel = "n",
+            split = ",",
+            description = "Comma-separated partitions to consume. Default: all partitions.")
     private List<Integer> partitions = List.of();
 
     @Option(
             names = {"-n", "--max-messages"},
             paramLabel = "n",
-            description = "Stop after so many records.")
+            description = "Stop after this many records.")
     private Optional<Long> maxMessages = Optional.empty();
 
     @Option(
             names = "--print",
-            paramLabel = "column",
+            paramLabel = "field",
             split = ",",
-            description = "Columns before the value: ${COMPLETION-CANDIDATES}; several with commas.")
+            description = "Comma-separated fields to print before the value: ${COMPLETION-CANDIDATES}.")
     private Set<TextRecordPrinter.Column> columns = EnumSet.noneOf(TextRecordPrinter.Column.class);
 
     @Option(
             names = "--separator",
             paramLabel = "text",
             defaultValue = "\t",
-            description = "Between columns. Default: tab.")
+            description = "Field separator. Default: tab.")
     private String separator = "\t";
 
-    @Option(names = "--json", description = "One JSON object a line, with everything a record has.")
+    @Option(
+            names = "--json",
+            description = "Print each record as one line of JSON, including its key, headers and metadata.")
     private boolean json;
 
     @Option(
             names = "--decode",
-            description = "Print keys and values as JSON where a schema describes them (Avro, Protobuf, JSON Schema).")
+            description = "Deserialize Avro, Protobuf and JSON Schema keys and values with the schema registry, and"
+                    + " print them as JSON.")
     private boolean decode;
 
     @Option(
             names = "--http",
             paramLabel = "host:port",
             defaultValue = "127.0.0.1:8080",
-            description =
-                    "With --decode: HTTP address of any node, or of another schema registry. Default: ${DEFAULT-VALUE}.")
+            description = "Schema registry for --decode: the HTTP address of any broker, or of an external registry."
+                    + " Default: ${DEFAULT-VALUE}.")
     private String http = "127.0.0.1:8080";
 
-    @Option(names = "--read-committed", description = "Leave out records of open and aborted transactions.")
+    @Option(
+            names = "--read-committed",
+            description = "Use isolation.level=read_committed, which omits records of open and aborted transactions.")
     private boolean readCommitted;
 
     public ConsumeCommand(Console console, Clock clock) {
@@ -138,14 +147,15 @@ public final class ConsumeCommand implements Callable<Integer> {
 
     StartPosition position() {
         if (from.isPresent() && tail.isPresent()) {
-            throw CommandFailure.usage("Give --from or --tail, not both.");
+            throw CommandFailure.usage("--from and --tail cannot be used together.");
         }
         if (group.isPresent() && (from.isPresent() || tail.isPresent() || !partitions.isEmpty())) {
-            throw CommandFailure.usage("A member of a group reads what the group gives it: --group goes without --from,"
-                    + " --tail and --partition. 'millrace group reset-offsets' moves a group.");
+            throw CommandFailure.usage(
+                    "--group cannot be used with --from, --tail or --partition. To change where a group starts,"
+                            + " run 'millrace group reset-offsets'.");
         }
         if (tail.orElse(0L) < 0 || maxMessages.orElse(0L) < 0) {
-            throw CommandFailure.usage("--tail and --max-messages count records: they cannot be negative.");
+            throw CommandFailure.usage("--tail and --max-messages must not be negative.");
         }
         if (tail.isPresent()) {
             return new StartPosition.Last(tail.get());

@@ -53,8 +53,8 @@ final class Delivery {
         Failure failure = firstFailure.get();
         if (failure != null) {
             throw CommandFailure.failed(
-                    "Record " + failure.recordNumber() + " was not written ("
-                            + Wording.count(written.get(), "record") + " were). "
+                    "Failed to produce record " + failure.recordNumber() + " (" + Wording.count(written.get(), "record")
+                            + " produced). "
                             + ClientErrors.explainUnwritten(failure.cause(), refusals.last())
                                     .sentence(),
                     failure.cause());

@@ -19,19 +19,17 @@ import picocli.CommandLine.Parameters;
  * Prints what the files of a log hold, ours or Kafka's: both have the same formats. Reads only, so that it may run beside
  * a node; what a node is just writing can look torn then.
  */
-@Command(
-        name = "dump-log",
-        description = "Print what segment, index, snapshot and checkpoint files hold, and check them.")
+@Command(name = "dump-log", description = "Print and verify segment, index, snapshot and checkpoint files.")
 public final class DumpLogCommand implements Callable<Integer> {
     /** Kafka's snapshots of its metadata are batches of records, unlike other checkpoints. */
     private static final Pattern SNAPSHOT_OF_METADATA = Pattern.compile("\\d{20}-\\d{10}\\.checkpoint");
 
     private final Console console;
 
-    @Parameters(arity = "1..*", paramLabel = "path", description = "Files, or directories of a partition.")
+    @Parameters(arity = "1..*", paramLabel = "path", description = "Files or partition directories to dump.")
     private List<Path> paths = List.of();
 
-    @Option(names = "--deep", description = "Print the records too, not only the batches.")
+    @Option(names = "--deep", description = "Print individual records as well as batches.")
     private boolean deep;
 
     public DumpLogCommand(Console console) {
@@ -48,7 +46,8 @@ public final class DumpLogCommand implements Callable<Integer> {
             }
         }
         if (faults > 0) {
-            throw CommandFailure.failed(Wording.count(faults, "fault") + " found; each is marked DAMAGED above.");
+            throw CommandFailure.failed(
+                    "Found " + Wording.count(faults, "error") + ". See the lines marked CORRUPT above.");
         }
         return ExitCode.OK;
     }
@@ -77,7 +76,7 @@ public final class DumpLogCommand implements Callable<Integer> {
         if (name.endsWith("checkpoint") || name.endsWith(".metadata") || name.endsWith(".properties")) {
             Files.readAllLines(file).forEach(line -> console.line("  " + line));
         } else {
-            console.line("  (not a file of a log; " + Wording.count(Files.size(file), "byte") + ")");
+            console.line("  (unrecognized file type; " + Wording.count(Files.size(file), "byte") + ")");
         }
         return 0;
     }

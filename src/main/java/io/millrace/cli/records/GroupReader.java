@@ -96,7 +96,8 @@ final class GroupReader {
     }
 
     private boolean isAtEnd(KafkaConsumer<?, ?> consumer, TopicPartition partition) {
-        long end = Objects.requireNonNull(endsExclusive.get(partition), "asked for every assigned partition");
+        long end = Objects.requireNonNull(
+                endsExclusive.get(partition), "end offsets were requested for every assigned partition");
         return consumer.position(partition) >= end;
     }
 }

@@ -44,7 +44,7 @@ final class IndexDump {
             for (; left >= entryBytes; left -= entryBytes) {
                 ByteBuffer entry = ByteBuffer.wrap(in.readNBytes(entryBytes));
                 if (isAllocatedAhead(entry)) {
-                    console.line("  (" + left + " empty bytes follow, allocated ahead)");
+                    console.line("  (" + left + " preallocated bytes follow)");
                     return 0;
                 }
                 if (!printEntry(entry, baseOffset)) {
@@ -53,7 +53,7 @@ final class IndexDump {
             }
         }
         if (left > 0) {
-            console.line("  DAMAGED: " + left + " bytes at the end are not a whole entry");
+            console.line("  CORRUPT: the last " + left + " bytes are not a complete entry");
             return 1;
         }
         return 0;
@@ -79,7 +79,7 @@ final class IndexDump {
         boolean ascending = key >= previousKey || kind.equals("snapshot");
         previousKey = key;
         if (!ascending) {
-            console.line("  DAMAGED: this entry is below the one before it");
+            console.line("  CORRUPT: this entry is lower than the previous entry");
         }
         return ascending;
     }
@@ -132,7 +132,8 @@ final class IndexDump {
         String name = String.valueOf(file.getFileName());
         String digits = name.substring(0, Math.max(0, name.indexOf('.')));
         if (!digits.matches("\\d{1,20}")) {
-            throw CommandFailure.failed(file + " is not named by an offset, as " + "0".repeat(20) + ".index is.");
+            throw CommandFailure.failed(
+                    file + " is not named after its base offset. Expected a name such as 00000000000000000000.index.");
         }
         return Long.parseLong(digits);
     }

@@ -19,20 +19,18 @@ final class InputText {
     @Option(
             names = "--encoding",
             paramLabel = "name",
-            description =
-                    "Encoding of the lines, such as windows-1252. Default: what a byte-order mark says, or UTF-8.")
+            description = "Character encoding of the input, such as windows-1252. Default: detected from the byte order"
+                    + " mark (BOM), or UTF-8.")
     private Optional<String> encoding = Optional.empty();
 
-    @Option(
-            names = "--raw",
-            description = "Take lines as bytes: they end at a newline, and nothing of them is changed.")
+    @Option(names = "--raw", description = "Split the input at line feeds and leave all other bytes unchanged.")
     private boolean raw;
 
     private boolean complained;
 
     ByteLines lines(InputStream input, int maxLineBytes) {
         if (raw && encoding.isPresent()) {
-            throw CommandFailure.usage("Give --encoding or --raw, not both.");
+            throw CommandFailure.usage("--encoding and --raw cannot be used together.");
         }
         InputStream source = raw ? input : new TextInput(input, TextStream.ofBytes(encoding.map(InputText::charset)));
         return new ByteLines(source, maxLineBytes, !raw);
@@ -43,7 +41,7 @@ final class InputText {
             return Charset.forName(name);
         } catch (IllegalCharsetNameException | UnsupportedCharsetException unknown) {
             throw CommandFailure.usage(
-                    "--encoding " + name + " is not known. Common ones are UTF-8, UTF-16 and windows-1252.");
+                    "Unknown --encoding " + name + ". Common encodings are UTF-8, UTF-16 and windows-1252.");
         }
     }
 
@@ -55,12 +53,13 @@ final class InputText {
         if (!isUtf8(line)) {
             complained = true;
             console.note("millrace: Line " + number
-                    + " is not in UTF-8; its bytes are written as they are. If they are text,"
-                    + " name its --encoding, such as windows-1252; with --raw nothing is said.");
+                    + " is not valid UTF-8. Its bytes are produced unchanged. If the input is text, specify its"
+                    + " --encoding, such as windows-1252. Use --raw to suppress this warning.");
         } else if (hasCarriageReturn(line)) {
             complained = true;
-            console.note("millrace: Line " + number + " has a carriage return in it, which stays there. If lines end at"
-                    + " those, as on old Macs, write newlines first: tr '\\r' '\\n'. With --raw nothing is said.");
+            console.note("millrace: Line " + number
+                    + " contains a carriage return, which is kept in the record. If the input uses classic Mac line"
+                    + " endings, convert them first with tr '\\r' '\\n'. Use --raw to suppress this warning.");
         }
     }
 

@@ -36,7 +36,7 @@ final class LineFormat {
         if (at < 0) {
             throw CommandFailure.failed(
                     where + " has no key separator '" + new String(separator, StandardCharsets.UTF_8) + "': "
-                            + shortened(line) + ". Nothing from this line on was produced.");
+                            + shortened(line) + ". This line and the following lines were not produced.");
         }
         byte[] key = Arrays.copyOfRange(line, 0, at);
         byte[] value = Arrays.copyOfRange(line, at + separator.length, line.length);

@@ -36,9 +36,10 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "produce",
         description = {
-            "Write records to a topic: arguments, or lines of a file or of standard input.",
-            "Lines are text: a byte-order mark and the line ends of Windows are no part of a record, and UTF-16 becomes UTF-8."
-                    + " With --raw a record is every byte between two newlines."
+            "Produce records to a topic from arguments, a file or standard input.",
+            "Each input line is one record. A byte order mark (BOM) and Windows line endings are"
+                    + " stripped, and UTF-16 is converted to UTF-8. Use --raw to keep every byte between two line"
+                    + " feeds unchanged."
         })
 public final class ProduceCommand implements Callable<Integer> {
     /** Largest record this command sends; whether that is too large is the broker's decision. */
@@ -60,48 +61,64 @@ public final class ProduceCommand implements Callable<Integer> {
     @Parameters(index = "0", paramLabel = "topic", description = "Name of the topic.")
     private String topic = "";
 
-    @Parameters(index = "1..*", arity = "0..*", paramLabel = "value", description = "Values; none: read lines.")
+    @Parameters(
+            index = "1..*",
+            arity = "0..*",
+            paramLabel = "value",
+            description = "Record values. If omitted, lines are read from --file or standard input.")
     private List<String> values = List.of();
 
-    @Option(names = "--file", paramLabel = "file", description = "File whose lines are the records.")
+    @Option(names = "--file", paramLabel = "file", description = "Read records from this file, one per line.")
     private Optional<Path> file = Optional.empty();
 
     @Mixin
     private InputText inputText = new InputText();
 
-    @Option(names = "--key", paramLabel = "key", description = "Key of every record.")
+    @Option(names = "--key", paramLabel = "key", description = "Key to use for every record.")
     private Optional<String> key = Optional.empty();
 
-    @Option(names = "--key-separator", paramLabel = "text", description = "Each line is key, this separator, value.")
+    @Option(
+            names = "--key-separator",
+            paramLabel = "text",
+            description = "Split each line into key and value at this separator.")
     private Optional<String> keySeparator = Optional.empty();
 
-    @Option(names = "--null-marker", paramLabel = "text", description = "A key or value that equals this text is null.")
+    @Option(
+            names = "--null-marker",
+            paramLabel = "text",
+            description = "Produce null for a key or value that equals this text.")
     private Optional<String> nullMarker = Optional.empty();
 
     @Option(
             names = "--encode",
-            description = "Values are JSON, to be written as the topic's latest schema describes them; keys, too, if"
-                    + " there is one for them.")
+            description = "Serialize JSON values with the topic's latest schema. Keys are also serialized if the topic"
+                    + " has a key schema.")
     private boolean encode;
 
     @Option(
             names = "--http",
             paramLabel = "host:port",
             defaultValue = "127.0.0.1:8080",
-            description =
-                    "With --encode: HTTP address of any node, or of another schema registry. Default: ${DEFAULT-VALUE}.")
+            description = "Schema registry for --encode: the HTTP address of any broker, or of an external registry."
+                    + " Default: ${DEFAULT-VALUE}.")
     private String http = "127.0.0.1:8080";
 
     @Option(
             names = {"-H", "--header"},
             paramLabel = "name=value",
-            description = "Header of every record; repeatable.")
+            description = "Header to add to every record. Repeatable.")
     private List<String> headers = List.of();
 
-    @Option(names = "--partition", paramLabel = "n", description = "Partition to write to. Default: by key.")
+    @Option(
+            names = "--partition",
+            paramLabel = "n",
+            description = "Partition to produce to. Default: chosen by the partitioner from the key.")
     private Optional<Integer> partition = Optional.empty();
 
-    @Option(names = "--timestamp", paramLabel = "ms", description = "Timestamp of every record. Default: now.")
+    @Option(
+            names = "--timestamp",
+            paramLabel = "ms",
+            description = "Timestamp for every record, in epoch milliseconds. Default: the current time.")
     private Optional<Long> timestampMs = Optional.empty();
 
     public ProduceCommand(Console console) {
@@ -152,8 +169,8 @@ public final class ProduceCommand implements Callable<Integer> {
             }
             producer.flush();
         } catch (UnreadableTextException unreadable) {
-            throw CommandFailure.failed("The input cannot be read as text: " + unreadable.getMessage()
-                    + ". Name its --encoding, or pass --raw if its bytes are meant.");
+            throw CommandFailure.failed("Cannot read the input as text: " + unreadable.getMessage()
+                    + ". Specify its --encoding, or use --raw for binary input.");
         }
     }
 
@@ -164,8 +181,9 @@ public final class ProduceCommand implements Callable<Integer> {
 
     private static void requireNoneEmpty(long emptyLine) {
         if (emptyLine > 0) {
-            throw CommandFailure.failed("Line " + emptyLine
-                    + " is empty, and there are records behind it. Nothing from this line on was produced.");
+            throw CommandFailure.failed(
+                    "Line " + emptyLine
+                            + " is empty but is followed by more records. This line and the following lines were not produced.");
         }
     }
 
@@ -183,13 +201,13 @@ public final class ProduceCommand implements Callable<Integer> {
 
     private void requireOneSource() {
         if (file.isPresent() && !values.isEmpty()) {
-            throw CommandFailure.usage("Give values or --file, not both.");
+            throw CommandFailure.usage("Value arguments and --file cannot be used together.");
         }
         if (key.isPresent() && keySeparator.isPresent()) {
-            throw CommandFailure.usage("Give --key or --key-separator, not both.");
+            throw CommandFailure.usage("--key and --key-separator cannot be used together.");
         }
         if (timestampMs.orElse(0L) < 0) {
-            throw CommandFailure.usage("--timestamp is in milliseconds since 1970: it cannot be negative.");
+            throw CommandFailure.usage("--timestamp is in epoch milliseconds and must not be negative.");
         }
     }
 
@@ -223,7 +241,7 @@ public final class ProduceCommand implements Callable<Integer> {
     private static Header header(String text) {
         int equals = text.indexOf('=');
         if (equals < 0) {
-            throw CommandFailure.usage("'" + text + "' is not of the form name=value (--header).");
+            throw CommandFailure.usage("Invalid --header '" + text + "'. Expected name=value.");
         }
         return new RecordHeader(
                 text.substring(0, equals), text.substring(equals + 1).getBytes(StandardCharsets.UTF_8));

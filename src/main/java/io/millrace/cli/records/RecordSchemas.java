@@ -79,8 +79,8 @@ final class RecordSchemas {
         }
         say(
                 what + framed.get().tag(),
-                "The " + what + " of " + record.topic() + "-" + record.partition() + " at offset " + record.offset()
-                        + " stays as it is. "
+                "Cannot decode the " + what + " of " + record.topic() + "-" + record.partition() + " at offset "
+                        + record.offset() + ", so it is printed unchanged. "
                         + ((Refused<String>) json).refusal().message());
         return bytes;
     }
@@ -98,7 +98,9 @@ final class RecordSchemas {
     private Optional<ParsedSchema> find(SchemaTag tag) {
         Optional<Outcome<ParsedSchema>> found = registry.find(tag);
         if (found.isEmpty()) {
-            say(tag.toString(), "There is no schema of " + tag + " in the registry: such records stay as they are.");
+            say(
+                    tag.toString(),
+                    "No schema with " + tag + " was found in the registry. Records that use it are printed unchanged.");
             return Optional.empty();
         }
         if (found.get() instanceof Done<ParsedSchema> done) {

@@ -27,8 +27,8 @@ final class SchemaEncoder {
         this.value = chosen(registry, topic + "-value");
         this.key = chosen(registry, topic + "-key");
         if (value.isEmpty()) {
-            throw CommandFailure.failed("Subject " + topic + "-value has no schema to encode by. Register one: millrace"
-                    + " schema register " + topic + "-value FILE");
+            throw CommandFailure.failed("Subject " + topic
+                    + "-value has no schema. Register one with: millrace schema register " + topic + "-value FILE");
         }
     }
 
@@ -49,8 +49,8 @@ final class SchemaEncoder {
         String text = new String(json, StandardCharsets.UTF_8);
         byte[] encoded = orFailure(
                 chosen.get().schema().encode(text, JsonForm.PLAIN),
-                where + ": " + LineFormat.shortened(json) + " cannot be written. ",
-                " Nothing from this record on was produced.");
+                where + ": cannot serialize " + LineFormat.shortened(json) + ". ",
+                " This record and the following records were not produced.");
         return WireFormat.withId(chosen.get().id(), encoded);
     }
 

@@ -56,8 +56,8 @@ final class SegmentDump {
                 position += read;
             }
         }
-        console.line("  " + position + " of " + sizeBytes + " bytes are whole batches"
-                + (prepared == 0 ? "" : ", the others are prepared for more"));
+        console.line("  " + position + " of " + sizeBytes + " bytes are complete batches"
+                + (prepared == 0 ? "" : ", the rest is preallocated"));
         return faults;
     }
 
@@ -73,7 +73,7 @@ final class SegmentDump {
     private long zeros(DataInputStream in, long position, long remaining) throws IOException {
         for (byte[] next = in.readNBytes(CHUNK_BYTES); next.length > 0; next = in.readNBytes(CHUNK_BYTES)) {
             if (!isZeros(next)) {
-                return damaged(position, "zeros stand in front of other bytes");
+                return damaged(position, "zero bytes are followed by more data");
             }
         }
         return remaining;
@@ -100,16 +100,16 @@ final class SegmentDump {
             return printOld(in.readNBytes(oldBytes.get()), position);
         }
         if (remaining < RecordBatch.HEADER_BYTES) {
-            return damaged(position, remaining + " bytes are left, less than a batch header");
+            return damaged(position, "the remaining " + remaining + " bytes are too few for a batch header");
         }
         byte[] header = in.readNBytes(RecordBatch.HEADER_BYTES);
         batch.wrap(ByteBuffer.wrap(header), 0);
         int sizeBytes = batch.sizeBytes();
         if (sizeBytes < RecordBatch.HEADER_BYTES || sizeBytes > remaining) {
-            return damaged(position, "the batch claims " + sizeBytes + " bytes where " + remaining + " are left");
+            return damaged(position, "the batch size is " + sizeBytes + " bytes, but " + remaining + " bytes remain");
         }
         if (batch.magic() != RecordBatch.MAGIC) {
-            return damaged(position, "the batch has magic " + batch.magic() + "; there are 0, 1 and 2");
+            return damaged(position, "invalid magic byte " + batch.magic() + ", expected 0, 1 or 2");
         }
         ByteBuffer whole = ByteBuffer.allocate(sizeBytes);
         whole.put(header);
@@ -183,10 +183,13 @@ final class SegmentDump {
             damaged(
                     position,
                     String.format(
-                            Locale.ROOT, "the checksum is %08x, the bytes give %08x", batch.crc(), batch.computeCrc()));
+                            Locale.ROOT,
+                            "the stored CRC is %08x, but the computed CRC is %08x",
+                            batch.crc(),
+                            batch.computeCrc()));
         }
         if (batch.baseOffset() < expectedOffset) {
-            damaged(position, "the offsets go back: at least " + expectedOffset + " was expected");
+            damaged(position, "non-monotonic offsets: expected a base offset of at least " + expectedOffset);
         }
         expectedOffset = batch.nextOffset();
     }
@@ -207,7 +210,7 @@ final class SegmentDump {
         if (batch.isControl()) {
             return ControlRecord.parse(records.key(), records.value())
                     .map(control -> control.type() + " by coordinator epoch " + control.coordinatorEpoch())
-                    .orElse("of an unknown control record");
+                    .orElse("(unknown control record)");
         }
         return text(records.value());
     }
@@ -229,7 +232,7 @@ final class SegmentDump {
 
     private int damaged(long position, String what) {
         faults++;
-        console.line("  DAMAGED at position " + position + ": " + what);
+        console.line("  CORRUPT at position " + position + ": " + what);
         return 0;
     }
 }

@@ -21,10 +21,10 @@ final class SilenceLimit {
         if (!nothingCame) {
             lastHeardNanos = nowNanos;
         } else if ((nowNanos - lastHeardNanos) / 1_000_000 > maxSilenceMs) {
-            throw CommandFailure.failed(
-                    "No more records came from " + bootstrap + " for " + maxSilenceMs / 1000
-                            + " s, although there are more. Is the broker still running? A longer --timeout may help."
-                            + " Where old records are in an object store, the alerts of the cluster say whether they can be read.");
+            throw CommandFailure.failed("No records were received from " + bootstrap + " for " + maxSilenceMs / 1000
+                    + " s, although the end offset has not been reached. Check that the broker is running, or try a"
+                    + " longer --timeout. If the records are in tiered storage, check the cluster's alerts for"
+                    + " remote read failures.");
         }
     }
 }

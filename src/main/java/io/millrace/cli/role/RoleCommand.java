@@ -12,8 +12,8 @@ import picocli.CommandLine.Spec;
         name = "role",
         synopsisSubcommandLabel = "COMMAND",
         description = {
-            "Give roles to users and groups, and take them away.",
-            "What a role may do is said by access rules: millrace acl grant role:analyst read topic orders"
+            "Assign roles to users and groups.",
+            "ACLs define the permissions of a role, for example: millrace acl grant role:analyst read" + " topic orders"
         })
 public final class RoleCommand implements Runnable {
     @Spec
@@ -29,6 +29,6 @@ public final class RoleCommand implements Runnable {
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "Which role command?");
+        throw new ParameterException(spec.commandLine(), "Missing role subcommand.");
     }
 }

@@ -28,7 +28,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Takes a role from everybody and removes the rules for it, after showing both and asking: another role of the name begins anew. */
-@Command(name = "delete", description = "Take a role from everybody and remove its access rules, after asking.")
+@Command(name = "delete", description = "Delete a role, its memberships and its ACLs. Prompts for confirmation.")
 final class RoleDeleteCommand implements Callable<Integer> {
     private final Console console;
 
@@ -40,7 +40,7 @@ final class RoleDeleteCommand implements Callable<Integer> {
 
     @Option(
             names = {"-y", "--yes"},
-            description = "Do not ask.")
+            description = "Skip the confirmation prompt.")
     private boolean yes;
 
     RoleDeleteCommand(Console console) {
@@ -53,7 +53,8 @@ final class RoleDeleteCommand implements Callable<Integer> {
         try (Admin admin = client.admin()) {
             Role role = KnownRoles.ask(admin).byName().get(name);
             if (role == null) {
-                throw CommandFailure.failed("There is no role " + name + ". 'millrace role list' shows all.");
+                throw CommandFailure.failed(
+                        "Role " + name + " does not exist. Run 'millrace role list' to list roles.");
             }
             Confirmation.require(console, plan(name, role), yes);
             admin.deleteAcls(filters(name)).all().get();
@@ -64,10 +65,10 @@ final class RoleDeleteCommand implements Callable<Integer> {
 
     private static List<String> plan(String name, Role role) {
         List<String> plan = new ArrayList<>();
-        plan.add("Role " + name + " is to be taken from "
+        plan.add("Role " + name + " will be revoked from "
                 + Wording.count(role.members().size(), "member")
-                + (role.members().isEmpty() ? "" : " (" + Wording.names(role.members()) + ")") + ", with "
-                + Wording.count(role.rules().size(), "access rule") + ":");
+                + (role.members().isEmpty() ? "" : " (" + Wording.names(role.members()) + ")")
+                + " and deleted with its " + Wording.count(role.rules().size(), "ACL") + ":");
         role.rules().stream().map(AccessRule::toString).sorted().forEach(rule -> plan.add("  " + rule));
         return plan;
     }

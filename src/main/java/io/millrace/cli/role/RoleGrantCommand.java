@@ -17,7 +17,7 @@ import picocli.CommandLine.Mixin;
         name = "grant",
         aliases = "create",
         description = {
-            "Give a role, which is made by that, to users and groups.",
+            "Grant a role to users and groups. The role is created if it does not exist.",
             "  millrace role grant analyst ann bob group:ops"
         })
 final class RoleGrantCommand implements Callable<Integer> {

@@ -11,7 +11,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** Lists roles with who has them. */
-@Command(name = "list", description = "List roles, who has them, and how many access rules are for them.")
+@Command(name = "list", description = "List roles with their ACL counts and members.")
 final class RoleListCommand implements Callable<Integer> {
     private final Console console;
 
@@ -27,10 +27,10 @@ final class RoleListCommand implements Callable<Integer> {
         try (Admin admin = client.admin()) {
             KnownRoles roles = KnownRoles.ask(admin);
             if (roles.byName().isEmpty()) {
-                console.note("There are no roles. Give somebody one with: millrace role grant ROLE USER");
+                console.note("No roles found. Create one with: millrace role grant ROLE USER");
                 return ExitCode.OK;
             }
-            Table table = new Table("role", "rules", "members");
+            Table table = new Table("role", "acls", "members");
             roles.byName()
                     .forEach((name, role) -> table.row(name, role.rules().size(), String.join(", ", role.members())));
             table.print(console);

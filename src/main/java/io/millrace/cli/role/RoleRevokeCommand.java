@@ -19,7 +19,7 @@ import picocli.CommandLine.Mixin;
 /** Takes a role from users and groups. */
 @Command(
         name = "revoke",
-        description = {"Take a role from users and groups.", "  millrace role revoke analyst ann group:ops"})
+        description = {"Revoke a role from users and groups.", "  millrace role revoke analyst ann group:ops"})
 final class RoleRevokeCommand implements Callable<Integer> {
     private final Console console;
 
@@ -44,14 +44,14 @@ final class RoleRevokeCommand implements Callable<Integer> {
                     .get());
             members.stream()
                     .filter(member -> removed.contains(AclRules.of(member.asRule())))
-                    .forEach(member -> console.note("Taken away: " + member + "."));
+                    .forEach(member -> console.note("Revoked: " + member + "."));
             List<String> without = members.stream()
                     .filter(member -> !removed.contains(AclRules.of(member.asRule())))
                     .map(RoleMember::member)
                     .toList();
             if (!without.isEmpty()) {
                 throw CommandFailure.failed(String.join(", ", without) + " did not have the role "
-                        + members.get(0).role() + ". 'millrace role list' shows who has it.");
+                        + members.get(0).role() + ". Run 'millrace role list' to list its members.");
             }
         }
         return ExitCode.OK;

@@ -16,9 +16,9 @@ final class RoleSubject {
     @Parameters(
             index = "1..*",
             arity = "1..*",
-            paramLabel = "who",
-            description =
-                    "Names of users; group:ops for a group that logins bring, such as those of an issuer of tokens.")
+            paramLabel = "member",
+            description = "User names, or group:NAME for a group that is assigned at authentication, for example by an"
+                    + " identity provider.")
     private List<String> who = List.of();
 
     /** Those who are to get the role. */

@@ -14,7 +14,8 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "check",
         description = {
-            "Say whether a schema goes with the versions of a subject, without registering it. Exit code 1 when it does not.",
+            "Check whether a schema is compatible with a subject, without registering it. Exits with code"
+                    + " 1 if it is incompatible.",
             "  millrace schema check orders-value orders.avsc"
         })
 final class SchemaCheckCommand implements Callable<Integer> {
@@ -39,10 +40,10 @@ final class SchemaCheckCommand implements Callable<Integer> {
         String level = node.ask("/config/" + NodeHttp.escaped(schema.subject()) + "?defaultToGlobal=true")
                 .getString("compatibilityLevel");
         if (checked.getBoolean("is_compatible")) {
-            console.say("It can be registered: " + schema.subject() + " is " + level + ".");
+            console.say("The schema is compatible with " + schema.subject() + " (compatibility level " + level + ").");
             return ExitCode.OK;
         }
-        console.say("It cannot be registered, because " + schema.subject() + " is " + level + ":");
+        console.say("The schema is incompatible with " + schema.subject() + " (compatibility level " + level + "):");
         checked.getJsonArray("messages", new JsonArray()).forEach(message -> console.say("  " + message));
         return ExitCode.FAILED;
     }

@@ -8,10 +8,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** Group of the commands about schemas. */
-@Command(
-        name = "schema",
-        synopsisSubcommandLabel = "COMMAND",
-        description = "Work with the schema registry: list, show, register, check, delete.")
+@Command(name = "schema", synopsisSubcommandLabel = "COMMAND", description = "Manage schemas in the schema registry.")
 public final class SchemaCommand implements Runnable {
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -27,6 +24,6 @@ public final class SchemaCommand implements Runnable {
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "Which schema command?");
+        throw new ParameterException(spec.commandLine(), "Missing schema subcommand.");
     }
 }

@@ -20,8 +20,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "delete",
         description = {
-            "Delete a subject or one version of it, after asking.",
-            "What is deleted can still be read by its id, until it is removed with --permanent."
+            "Delete a subject or one of its versions. Prompts for confirmation.",
+            "By default this is a soft delete: the schema can still be looked up by ID until it is"
+                    + " deleted with --permanent."
         })
 final class SchemaDeleteCommand implements Callable<Integer> {
     private final Console console;
@@ -32,17 +33,18 @@ final class SchemaDeleteCommand implements Callable<Integer> {
     @Parameters(paramLabel = "subject", description = "Name of the subject.")
     private String subject = "";
 
-    @Option(names = "--version", paramLabel = "number", description = "Only this version.")
+    @Option(names = "--version", paramLabel = "version", description = "Delete only this version.")
     private Optional<Integer> version = Optional.empty();
 
     @Option(
             names = "--permanent",
-            description = "Remove it for good. Records that were written with it cannot be read any more.")
+            description =
+                    "Delete permanently (hard delete). Records that use the schema can no longer be deserialized.")
     private boolean permanent;
 
     @Option(
             names = {"-y", "--yes"},
-            description = "Do not ask.")
+            description = "Skip the confirmation prompt.")
     private boolean yes;
 
     SchemaDeleteCommand(Console console) {
@@ -58,8 +60,10 @@ final class SchemaDeleteCommand implements Callable<Integer> {
                         .filter(number -> version.isEmpty() || version.get().equals(number))
                         .toList();
         if (concerned.isEmpty()) {
-            throw CommandFailure.failed("There is nothing to delete: " + subject + " has no such version"
-                    + (all.isEmpty() ? "." : " that is not deleted already; --permanent removes those."));
+            throw CommandFailure.failed("Nothing to delete: " + subject + " has no matching version"
+                    + (all.isEmpty()
+                            ? "."
+                            : " that is still active. Use --permanent to remove soft-deleted versions."));
         }
         Confirmation.require(console, plan(concerned), yes);
         String path = Registry.path(subject)
@@ -83,8 +87,8 @@ final class SchemaDeleteCommand implements Callable<Integer> {
         List<String> plan = new ArrayList<>();
         plan.add(
                 permanent
-                        ? "To be removed for good; records that were written with it cannot be read any more:"
-                        : "To be deleted; records that were written with it can still be read:");
+                        ? "These versions will be permanently deleted. Records that use them can no longer be deserialized:"
+                        : "These versions will be soft-deleted. Records that use them can still be deserialized:");
         plan.add("  " + subject + ": " + Wording.count(versions.size(), "version") + " (" + shown(versions) + ")");
         return plan;
     }

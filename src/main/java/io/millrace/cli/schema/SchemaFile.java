@@ -34,24 +34,25 @@ final class SchemaFile {
     @Parameters(index = "0", paramLabel = "subject", description = "Name of the subject, such as orders-value.")
     private String subject = "";
 
-    @Parameters(index = "1", paramLabel = "file", description = "File with the schema; - reads standard input.")
+    @Parameters(index = "1", paramLabel = "file", description = "Schema file, or - for standard input.")
     private String file = "";
 
     @Option(
             names = "--type",
             paramLabel = "type",
-            description = "avro, protobuf or json. Default: by the file's name (.avsc, .proto, .json), or avro.")
+            description = "Schema type: avro, protobuf or json. Default: detected from the file extension (.avsc,"
+                    + " .proto, .json), or avro.")
     private Optional<String> type = Optional.empty();
 
     @Option(
             names = "--reference",
             paramLabel = "name=subject:version",
-            description = "A registered schema that this one refers to by a name; repeatable.")
+            description = "Reference to another registered schema. Repeatable.")
     private List<String> references = List.of();
 
     @Option(
             names = "--normalize",
-            description = "Leave aside differences that mean nothing, such as the order of properties.")
+            description = "Normalize the schema, ignoring insignificant differences such as property order.")
     private boolean normalize;
 
     String subject() {
@@ -80,7 +81,8 @@ final class SchemaFile {
     private static JsonObject reference(String written) {
         Matcher parts = REFERENCE.matcher(written);
         if (!parts.matches()) {
-            throw CommandFailure.usage("--reference " + written + " must be like shop.Address=address-value:1.");
+            throw CommandFailure.usage("Invalid --reference " + written
+                    + ". Expected name=subject:version, such as shop.Address=address-value:1.");
         }
         return new JsonObject()
                 .put("name", parts.group(1))
@@ -96,7 +98,7 @@ final class SchemaFile {
                     ? new BufferedInputStream(console.in()).readAllBytes()
                     : Files.readAllBytes(Path.of(file));
         } catch (NoSuchFileException missing) {
-            throw CommandFailure.usage("There is no file " + file + ".", missing);
+            throw CommandFailure.usage("File " + file + " does not exist.", missing);
         }
         try {
             TextStream stream = TextStream.ofText(Optional.empty());
@@ -106,11 +108,12 @@ final class SchemaFile {
             String text = decoded(ByteBuffer.wrap(utf8.toByteArray()));
             if (text.isBlank()) {
                 throw CommandFailure.usage(
-                        file.equals("-") ? "Standard input has no schema: it is empty." : file + " is empty.");
+                        file.equals("-") ? "Standard input is empty. Expected a schema." : file + " is empty.");
             }
             return text;
         } catch (UnreadableTextException unreadable) {
-            throw CommandFailure.usage(file + " cannot be read: " + Quoted.ended(unreadable.getMessage()), unreadable);
+            throw CommandFailure.usage(
+                    "Cannot read " + file + ": " + Quoted.ended(unreadable.getMessage()), unreadable);
         }
     }
 
@@ -122,8 +125,8 @@ final class SchemaFile {
             for (int index = 0; index < utf8.position(); index++) {
                 line += utf8.get(index) == '\n' ? 1 : 0;
             }
-            throw CommandFailure.usage((file.equals("-") ? "Standard input" : file) + " cannot be read: line " + line
-                    + " has a character that is not in UTF-8. Save the file as UTF-8.");
+            throw CommandFailure.usage("Cannot read " + (file.equals("-") ? "standard input" : file) + ": line " + line
+                    + " is not valid UTF-8. Save the file as UTF-8.");
         }
         return text.flip().toString();
     }

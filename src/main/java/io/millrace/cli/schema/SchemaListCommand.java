@@ -21,10 +21,10 @@ final class SchemaListCommand implements Callable<Integer> {
     @Mixin
     private Registry registry = new Registry();
 
-    @Parameters(arity = "0..1", paramLabel = "part", description = "Only subjects with this in their names.")
+    @Parameters(arity = "0..1", paramLabel = "text", description = "List only subjects whose names contain this text.")
     private String search = "";
 
-    @Option(names = "--deleted", description = "Also those that were deleted and not removed yet.")
+    @Option(names = "--deleted", description = "Include soft-deleted subjects.")
     private boolean deleted;
 
     SchemaListCommand(Console console) {
@@ -49,12 +49,13 @@ final class SchemaListCommand implements Callable<Integer> {
         }
         int total = found.getInteger("total");
         if (total == 0) {
-            console.note("There are no subjects" + (search.isEmpty() ? "." : " with " + search + " in their names."));
+            console.note("No subjects found" + (search.isEmpty() ? "." : " that match " + search + "."));
             return ExitCode.OK;
         }
         table.print(console);
         if (total > MOST) {
-            console.note("There are " + (total - MOST) + " more. Name a part of those that you look for.");
+            console.note((total - MOST)
+                    + " more subjects are not shown. Specify part of a subject name to narrow the list.");
         }
         return ExitCode.OK;
     }

@@ -12,7 +12,7 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "register",
         description = {
-            "Register a schema as the next version of a subject, unless it is there already.",
+            "Register a schema as the next version of a subject, unless it is already registered.",
             "  millrace schema register orders-value orders.avsc"
         })
 final class SchemaRegisterCommand implements Callable<Integer> {
@@ -33,8 +33,8 @@ final class SchemaRegisterCommand implements Callable<Integer> {
         String path = Registry.path(schema.subject()) + "/versions" + schema.query();
         JsonObject registered =
                 (JsonObject) registry.node().expect(registry.node().send("POST", path, schema.body(console)));
-        console.say("Version " + registered.getInteger("version") + " of " + schema.subject() + " has the id "
-                + registered.getInteger("id") + ".");
+        console.say("The schema is registered as version " + registered.getInteger("version") + " of "
+                + schema.subject() + " with ID " + registered.getInteger("id") + ".");
         return ExitCode.OK;
     }
 }

@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "show",
         description = {
-            "Show a schema.",
+            "Print a schema by subject or by ID.",
             "  millrace schema show orders-value > orders.avsc",
             "  millrace schema show --id 17"
         })
@@ -31,13 +31,17 @@ final class SchemaShowCommand implements Callable<Integer> {
     @Parameters(arity = "0..1", paramLabel = "subject", description = "Name of the subject.")
     private Optional<String> subject = Optional.empty();
 
-    @Option(names = "--version", paramLabel = "number", defaultValue = "latest", description = "Default: the latest.")
+    @Option(
+            names = "--version",
+            paramLabel = "version",
+            defaultValue = "latest",
+            description = "Version of the subject. Default: latest.")
     private String version = "latest";
 
-    @Option(names = "--id", paramLabel = "number", description = "Id that a record names, in place of a subject.")
+    @Option(names = "--id", paramLabel = "id", description = "Look up the schema by its ID instead of by subject.")
     private Optional<Integer> id = Optional.empty();
 
-    @Option(names = "--raw", description = "Print the text as it is stored, without line breaks of ours.")
+    @Option(names = "--raw", description = "Print the schema as stored, without pretty-printing.")
     private boolean raw;
 
     SchemaShowCommand(Console console) {
@@ -47,14 +51,14 @@ final class SchemaShowCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         if (subject.isPresent() == id.isPresent()) {
-            throw CommandFailure.usage("Name a subject, or give --id.");
+            throw CommandFailure.usage("Specify either a subject or --id.");
         }
         JsonObject schema = id.isPresent()
                 ? registry.ask("/schemas/ids/" + id.get())
                 : registry.ask(Registry.path(subject.get()) + "/versions/" + version);
         console.note(title(schema));
         schema.getJsonArray("references", new JsonArray())
-                .forEach(reference -> console.note("  refers to " + reference));
+                .forEach(reference -> console.note("  references " + reference));
         console.records().println(text(schema.getString("schema")));
         return ExitCode.OK;
     }
@@ -62,8 +66,8 @@ final class SchemaShowCommand implements Callable<Integer> {
     private String title(JsonObject schema) {
         String type = schema.getString("schemaType", "AVRO");
         return id.isPresent()
-                ? "Id " + id.get() + ", " + type
-                : "Version " + schema.getInteger("version") + " of " + schema.getString("subject") + ", id "
+                ? "ID " + id.get() + ", " + type
+                : "Version " + schema.getInteger("version") + " of " + schema.getString("subject") + ", ID "
                         + schema.getInteger("id") + ", " + type;
     }
 

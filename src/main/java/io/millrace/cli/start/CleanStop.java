@@ -38,8 +38,8 @@ final class CleanStop {
             return await(closing, attempt, node);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            console.note("Millrace's stop was interrupted at " + node.stopping()
-                    + ". The next start will check the logs' tails.");
+            console.note("Shutdown was interrupted while stopping " + node.stopping()
+                    + ". Log recovery will run on the next start.");
             return ExitCode.FAILED;
         }
     }
@@ -53,9 +53,9 @@ final class CleanStop {
             reports = now.equals(step) ? reports + 1 : 1;
             step = now;
             if (reports >= REPORTS_PER_STEP) {
-                console.note("Millrace gives up stopping cleanly: " + step
-                        + " did not end. Look at the disks of its log directories (the kernel's log tells of hung ones). "
-                        + "Nothing acknowledged is lost; the next start will check the logs' tails.");
+                console.note("Clean shutdown timed out while stopping " + step
+                        + ". Check the disks of the log directories, and the kernel log for hung I/O. No acknowledged"
+                        + " records are lost. Log recovery will run on the next start.");
                 return ExitCode.FAILED;
             }
             console.note("Still stopping " + step + ".");
@@ -87,7 +87,7 @@ final class CleanStop {
                 console.say("Millrace stopped.");
                 return ExitCode.OK;
             }
-            console.note("Millrace did not stop cleanly: " + failure + ". The next start will check the logs' tails.");
+            console.note("Millrace did not stop cleanly: " + failure + ". Log recovery will run on the next start.");
             return ExitCode.FAILED;
         }
     }

@@ -32,7 +32,9 @@ import picocli.CommandLine.Option;
  * Starts a cluster on this machine, each node a process of its own, and stops it with SIGTERM or Ctrl-C. What the nodes say
  * is shown with their number in front.
  */
-@Command(name = "dev-cluster", description = "Start three nodes on this machine; Ctrl-C stops them.")
+@Command(
+        name = "dev-cluster",
+        description = "Start a local development cluster, by default with three brokers. Press Ctrl-C to stop it.")
 public final class DevClusterCommand implements Callable<Integer> {
     private static final int STOP_PATIENCE_SECONDS = 30;
     private static final int LAST_WORDS_MS = 1_000;
@@ -43,40 +45,49 @@ public final class DevClusterCommand implements Callable<Integer> {
     /** Whether a node ended before it was ready; the others would wait for it for ever. */
     private volatile boolean incomplete;
 
-    @Option(names = "--nodes", paramLabel = "count", defaultValue = "3", description = "Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--brokers", paramLabel = "count", description = "Number of brokers. Default: ${DEFAULT-VALUE}.")
     private int nodes = 3;
 
     @Option(
             names = "--data",
             paramLabel = "dir",
             defaultValue = "data-cluster",
-            description = "Each node keeps its data in a directory in here. Default: ${DEFAULT-VALUE}.")
+            description = "Parent directory for the brokers' data directories. Default: ${DEFAULT-VALUE}.")
     private Path data = Path.of("data-cluster");
 
     @Option(
             names = "--port",
-            paramLabel = "number",
+            paramLabel = "port",
             defaultValue = "9092",
-            description = "Port of the first node for Kafka clients, the others follow. Default: ${DEFAULT-VALUE}.")
+            description =
+                    "Kafka port of the first broker. The other brokers use the next ports. Default: ${DEFAULT-VALUE}.")
     private int port = 9092;
 
     @Option(
             names = "--cluster-port",
-            paramLabel = "number",
+            paramLabel = "port",
             defaultValue = "5701",
-            description = "Port of the first node for the others, which follow. Default: ${DEFAULT-VALUE}.")
+            description = "Cluster port of the first broker. The other brokers use the next ports. Default:"
+                    + " ${DEFAULT-VALUE}.")
     private int clusterPort = 5701;
 
     @Option(
             names = "--http-port",
-            paramLabel = "number",
+            paramLabel = "port",
             defaultValue = "8080",
-            description = "Port of the first node for HTTP, the others follow. Default: ${DEFAULT-VALUE}.")
+            description =
+                    "HTTP port of the first broker. The other brokers use the next ports. Default: ${DEFAULT-VALUE}.")
     private int httpPort = 8080;
 
     public DevClusterCommand(Console console, Clock clock) {
         this.console = console;
         this.clock = clock;
+    }
+
+    /** The former name of {@code --brokers}. */
+    @Option(names = "--nodes", hidden = true)
+    void nodes(int count) {
+        nodes = count;
     }
 
     /** The key by which the nodes know each other; made by the first start. */
@@ -109,8 +120,8 @@ public final class DevClusterCommand implements Callable<Integer> {
         ready.await();
         if (incomplete && !stopping) {
             throw CommandFailure.failed(
-                    "The cluster stops, because one of its nodes did not start; it says why above. Where a port is"
-                            + " in use, --port, --http-port and --cluster-port choose others.");
+                    "Stopping the cluster because a broker failed to start. See its output above. If a port is in"
+                            + " use, choose other ports with --port, --http-port and --cluster-port.");
         }
         String bootstrap = IntStream.range(0, nodes)
                 .mapToObj(index -> "127.0.0.1:" + (port + index))
@@ -173,7 +184,7 @@ public final class DevClusterCommand implements Callable<Integer> {
                 }
             }
         } catch (IOException closed) {
-            console.note("node " + node + "| (its output ended: " + Quoted.inside(ClientErrors.reason(closed)) + ")");
+            console.note("node " + node + "| (output closed: " + Quoted.inside(ClientErrors.reason(closed)) + ")");
         }
         if (!counted) {
             incomplete = true;

@@ -23,14 +23,21 @@ import picocli.CommandLine.Option;
  * Loads the classes of a lone node and of a cluster's node by starting both kinds in this JVM, for {@code bin/share-classes}: a JVM
  * with {@code -XX:ArchiveClassesAtExit} then writes them all to one archive. The nodes end with the process.
  */
-@Command(name = "load-classes", hidden = true, description = "Start nodes on free ports, and end once they are ready.")
+@Command(
+        name = "load-classes",
+        hidden = true,
+        description = "Start brokers on free ports and exit when they are ready.")
 public final class LoadClassesCommand implements Callable<Integer> {
     private static final int NODES = 3; // A cluster forms with a majority of three, and no sooner.
     private static final int PATIENCE_SECONDS = 120;
 
     private final NodeStarter starter;
 
-    @Option(names = "--data", paramLabel = "dir", required = true, description = "Directory for what the nodes write.")
+    @Option(
+            names = "--data",
+            paramLabel = "dir",
+            required = true,
+            description = "Parent directory for the brokers' data directories.")
     private Path data = Path.of("");
 
     public LoadClassesCommand(NodeStarter starter) {

@@ -12,8 +12,9 @@ public record NewLogin(String user, Secret password, Path file) {
     /** In words; the password is for a person at a terminal only, and not for what collects the output. */
     String text(boolean toPerson) {
         return toPerson
-                ? "First start: user " + user + ", password " + password.reveal() + "  (also in " + file
-                        + ", for --command-config)"
-                : "First start: user " + user + ", whose password is in " + file + " (for --command-config)";
+                ? "First start: created user " + user + " with password " + password.reveal() + "  (saved in " + file
+                        + " for use with --command-config)"
+                : "First start: created user " + user + ". The password is saved in " + file
+                        + " (for use with --command-config)";
     }
 }

@@ -43,7 +43,7 @@ final class NodeKeeper {
             console.say(readyLine(node, clock.nowMs() - sinceMs));
             tellLogin(node, console);
             String why = awaitRestartWanted(node);
-            console.note("Millrace stops and starts again by itself: " + why + ".");
+            console.note("Millrace is restarting automatically: " + why + ".");
             sinceMs = clock.nowMs();
             if (end().orElse(ExitCode.OK) != ExitCode.OK) {
                 return ExitCode.FAILED;
@@ -66,7 +66,8 @@ final class NodeKeeper {
         try {
             return node.restartWanted().toCompletableFuture().get();
         } catch (ExecutionException impossible) {
-            throw new IllegalStateException("a node gives reasons for a new start, no errors", impossible);
+            throw new IllegalStateException(
+                    "a restart request must complete with a reason, not an exception", impossible);
         }
     }
 

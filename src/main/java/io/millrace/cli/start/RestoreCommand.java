@@ -19,30 +19,34 @@ import picocli.CommandLine.Option;
 @Command(
         name = "restore",
         description = {
-            "Bring a cluster back from its object store when all its disks are lost.",
-            "Run it once for each node, with the settings that the node is started with, before the first one starts. It shows first what comes back."
+            "Restore a cluster from its backup in object storage after all disks are lost.",
+            "Run this command once for each broker, with that broker's configuration, before you start"
+                    + " any broker. It shows the plan and prompts for confirmation."
         })
 public final class RestoreCommand implements Callable<Integer> {
     private final Console console;
     private final Restoration.Maker maker;
 
-    @Option(names = "--set", paramLabel = "key=value", description = "Set one config key, as for start; repeatable.")
+    @Option(names = "--set", paramLabel = "key=value", description = "Set a broker config, as for 'start'. Repeatable.")
     private Map<String, String> settings = new LinkedHashMap<>();
 
-    @Option(names = "--config", paramLabel = "file", description = "Properties file with config keys.")
+    @Option(names = "--config", paramLabel = "file", description = "Broker properties file.")
     private Optional<Path> configFile = Optional.empty();
 
-    @Option(names = "--cluster-id", paramLabel = "id", description = "Which cluster, if the bucket has several.")
+    @Option(
+            names = "--cluster-id",
+            paramLabel = "id",
+            description = "ID of the cluster to restore, if the bucket contains several.")
     private String cluster = "";
 
     @Option(
             names = {"-y", "--yes"},
-            description = "Do not ask.")
+            description = "Skip the confirmation prompt.")
     private boolean yes;
 
     @Option(
             names = "--allow-missing",
-            description = "Restore the rest if the bucket lacks records that it should have.")
+            description = "Restore the remaining data even if records are missing from the bucket.")
     private boolean allowMissing;
 
     public RestoreCommand(Console console, Restoration.Maker maker) {
@@ -55,18 +59,18 @@ public final class RestoreCommand implements Callable<Integer> {
         try (Restoration restoration = maker.plan(new StartRequest(configFile, settings, false), cluster)) {
             List<String> plan = new ArrayList<>(restoration.plan());
             if (!restoration.missing().isEmpty()) {
-                plan.add("Missing in the bucket:");
+                plan.add("Missing from the bucket:");
                 restoration.missing().forEach(line -> plan.add("  " + line));
                 if (!allowMissing) {
                     plan.forEach(console::say);
                     throw CommandFailure.failed(
-                            "Nothing was restored, because the bucket lacks records that it should have."
-                                    + " Put the objects back, or restore the rest with --allow-missing.");
+                            "Nothing was restored, because records are missing from the bucket. Recover the missing"
+                                    + " objects, or use --allow-missing to restore the remaining data.");
                 }
             }
             Confirmation.require(console, plan, yes);
             restoration.carryOut(allowMissing).forEach(console::say);
-            console.say("The node can be started.");
+            console.say("Restore complete. You can now start the broker.");
             return ExitCode.OK;
         }
     }

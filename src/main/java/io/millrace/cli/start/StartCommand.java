@@ -23,9 +23,9 @@ import picocli.CommandLine.Option;
 @Command(
         name = "start",
         description = {
-            "Start one node.",
-            "Settings come from the defaults, then the config file, then environment variables"
-                    + " (log.dirs is MILLRACE_LOG_DIRS), then --set; the last one wins."
+            "Start a broker.",
+            "Configuration sources, from lowest to highest precedence: defaults, the --config file,"
+                    + " environment variables (MILLRACE_LOG_DIRS sets log.dirs), and --set."
         })
 public final class StartCommand implements Callable<Integer> {
     private static final Logger log = LoggerFactory.getLogger(StartCommand.class);
@@ -37,50 +37,51 @@ public final class StartCommand implements Callable<Integer> {
     @Option(
             names = "--set",
             paramLabel = "key=value",
-            description = "Set one config key; repeatable. conf/millrace.properties lists them all.")
+            description = "Set a broker config. Repeatable. See conf/millrace.properties for all configs.")
     private Map<String, String> settings = new LinkedHashMap<>();
 
-    @Option(names = "--config", paramLabel = "file", description = "Properties file with config keys.")
+    @Option(names = "--config", paramLabel = "file", description = "Broker properties file.")
     private Optional<Path> configFile = Optional.empty();
 
-    @Option(names = "--data", paramLabel = "dir", description = "Data directory; short for --set log.dirs=dir.")
+    @Option(names = "--data", paramLabel = "dir", description = "Data directory. Shorthand for --set log.dirs=dir.")
     private Optional<Path> dataDirectory = Optional.empty();
 
     @Option(
             names = "--node-id",
-            paramLabel = "number",
-            description = "Number of this node; short for --set node.id=number.")
+            paramLabel = "id",
+            description = "Node ID of this broker. Shorthand for --set node.id=id.")
     private Optional<Integer> nodeId = Optional.empty();
 
     @Option(
             names = "--cluster",
             paramLabel = "host:port,...",
-            description =
-                    "Be one of several nodes, which talk to each other at these addresses; short for --set cluster=...")
+            description = "Join the cluster whose brokers use these cluster addresses. Shorthand for --set cluster=...")
     private Optional<String> cluster = Optional.empty();
 
     @Option(
             names = "--listen",
             paramLabel = "address",
-            description =
-                    "Let other machines in at this address, such as 0.0.0.0 for all that this machine has: over TLS and"
-                            + " with a login, which the first start makes and shows. Without it, only this machine gets in.")
+            description = "Accept remote connections on this address, such as 0.0.0.0 for all interfaces. Enables TLS"
+                    + " and authentication, with credentials generated on the first start. By default, only local"
+                    + " connections are accepted.")
     private Optional<String> listen = Optional.empty();
 
-    @Option(names = "--dev", description = "Development profile: topics are created when first used.")
+    @Option(
+            names = "--dev",
+            description = "Use the development profile, which creates topics automatically on first use.")
     private boolean dev;
 
     @Option(
             names = "--stop-when-ready",
             hidden = true,
-            description = "Stop cleanly once ready; for trying a setup out.")
+            description = "Shut down cleanly as soon as the broker is ready. Useful for testing a configuration.")
     private boolean stopWhenReady;
 
     @Option(
             names = "--on-leash",
             paramLabel = "dir",
             hidden = true,
-            description = "End when standard input does, and remove this directory; for a node of a test.")
+            description = "Exit and delete this directory when standard input is closed. For brokers started by tests.")
     private Optional<Path> leash = Optional.empty();
 
     public StartCommand(Console console, NodeStarter starter, Clock clock) {
@@ -108,7 +109,7 @@ public final class StartCommand implements Callable<Integer> {
             return keeper.run(beganMs); // As a rule the shutdown hook ends the process.
         } catch (Error broken) {
             // Threads of a half started node would keep the process, and its place in the cluster.
-            log.error("The node ends, because the program is damaged or out of memory", broken);
+            log.error("Exiting after a fatal error: the installation is corrupt or the JVM is out of memory", broken);
             System.exit(ExitCode.FAILED);
             throw broken;
         }
@@ -120,11 +121,11 @@ public final class StartCommand implements Callable<Integer> {
      */
     private static void onUncaught(Thread thread, Throwable thrown) {
         if (thread.getName().startsWith("hz.")) {
-            log.warn("Hazelcast's thread {} ended: {}", thread.getName(), thrown.toString());
+            log.warn("Hazelcast thread {} terminated: {}", thread.getName(), thrown.toString());
         } else if (thrown instanceof RejectedExecutionException) {
-            log.warn("Thread {} had work left for a part that is stopped: {}", thread.getName(), thrown.getMessage());
+            log.warn("Thread {} submitted a task to a stopped component: {}", thread.getName(), thrown.getMessage());
         } else {
-            log.error("Thread {} ended by an error that nothing expects", thread.getName(), thrown);
+            log.error("Uncaught exception in thread {}", thread.getName(), thrown);
         }
     }
 
@@ -134,14 +135,14 @@ public final class StartCommand implements Callable<Integer> {
         nodeId.ifPresent(number -> shortFor(merged, "--node-id", "node.id", number.toString()));
         cluster.ifPresent(addresses -> shortFor(merged, "--cluster", "cluster", addresses));
         if (listen.isPresent() && merged.containsKey("listeners")) {
-            throw CommandFailure.usage("--listen and --set listeners both say where the node listens; give only one.");
+            throw CommandFailure.usage("--listen and --set listeners cannot be used together.");
         }
         return new StartRequest(configFile, merged, listen, dev);
     }
 
     private static void shortFor(Map<String, String> settings, String option, String key, String value) {
         if (settings.putIfAbsent(key, value) != null) {
-            throw CommandFailure.usage(option + " and --set " + key + " say the same thing; give only one.");
+            throw CommandFailure.usage(option + " is shorthand for --set " + key + ". Specify only one of them.");
         }
     }
 

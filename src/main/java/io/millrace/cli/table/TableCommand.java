@@ -12,7 +12,10 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "table",
         synopsisSubcommandLabel = "COMMAND",
-        description = "Look at topics as Apache Iceberg tables; 'topic alter NAME -c table.enable=true' makes one.")
+        description = {
+            "Manage the Apache Iceberg tables of topics.",
+            "To create a table, run: millrace topic alter NAME -c table.enable=true"
+        })
 public final class TableCommand implements Runnable {
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -31,6 +34,6 @@ public final class TableCommand implements Runnable {
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "Which table command?");
+        throw new ParameterException(spec.commandLine(), "Missing table subcommand.");
     }
 }

@@ -15,9 +15,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** Shows what a table consists of, how far it is behind its topic, and what did not fit. */
-@Command(
-        name = "describe",
-        description = "Show the columns of a table, how far it is behind, and why records were rejected.")
+@Command(name = "describe", description = "Show a table's columns, its lag, and the reasons for rejected records.")
 final class TableDescribeCommand implements Callable<Integer> {
     private static final int REASONS = 5;
 
@@ -40,13 +38,13 @@ final class TableDescribeCommand implements Callable<Integer> {
                 + Wording.count(table.getLong("files"), "file") + " of "
                 + Wording.bytes(table.getLong("bytes")) + behind(table));
         if (!table.getString("trouble").isEmpty()) {
-            console.say("It does not go on: " + table.getString("trouble"));
+            console.say("The table is stalled: " + table.getString("trouble"));
         }
         if (table.getLong("lost_records") > 0) {
-            console.say(Wording.count(table.getLong("lost_records"), "record")
-                    + " had been deleted from the topic before they came into the table.");
+            console.say("The table is missing " + Wording.count(table.getLong("lost_records"), "record")
+                    + " that the topic deleted before translation.");
         }
-        Table columns = new Table("column", "type", "from");
+        Table columns = new Table("column", "type", "source");
         objects(table.getJsonArray("columns"))
                 .forEach(column -> columns.row(
                         column.getString("name"),
@@ -55,7 +53,8 @@ final class TableDescribeCommand implements Callable<Integer> {
                                 .map(String::valueOf)
                                 .collect(Collectors.joining(", "))));
         if (table.getBoolean("columns_hidden", false)) {
-            console.say("The columns are hidden: they come from a schema whose subject you may not DESCRIBE.");
+            console.say("The columns are hidden because you do not have DESCRIBE permission on the subject of their"
+                    + " schema.");
         } else {
             columns.print(console);
         }
@@ -80,12 +79,13 @@ final class TableDescribeCommand implements Callable<Integer> {
             return;
         }
         boolean isLatest = table.getString("mode").equals("latest"); // Newer records may have come for the same keys.
-        console.say(Wording.count(table.getLong("rejected"), "record") + " did not fit and are in the table rejected."
-                + name + ". 'millrace table " + (isLatest ? "drop " : "retry ") + name + "' "
-                + (isLatest ? "has the table made anew." : "translates them again."));
+        console.say(
+                Wording.count(table.getLong("rejected"), "record") + " could not be translated. See the table rejected."
+                        + name + ". Run 'millrace table " + (isLatest ? "drop " : "retry ") + name + "' "
+                        + (isLatest ? "to rebuild the table." : "to translate them again."));
         if (table.getBoolean("reasons_hidden", false)) {
-            console.say(
-                    "The reasons quote records and schemas. To see them you need READ on the topic and DESCRIBE on its subjects.");
+            console.say("The reasons are hidden because they quote records and schemas. You need READ permission on"
+                    + " the topic and DESCRIBE permission on its subjects.");
         }
         table.getJsonArray("reasons").stream()
                 .limit(REASONS)

@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Removes a table, after showing what goes and asking; the topic stays. */
-@Command(name = "drop", description = "Remove a table with its rows, after asking. The topic stays as it is.")
+@Command(name = "drop", description = "Drop a table and its rows. The topic is not affected. Prompts for confirmation.")
 final class TableDropCommand implements Callable<Integer> {
     private final Console console;
 
@@ -29,7 +29,7 @@ final class TableDropCommand implements Callable<Integer> {
 
     @Option(
             names = {"-y", "--yes"},
-            description = "Do not ask.")
+            description = "Skip the confirmation prompt.")
     private boolean yes;
 
     TableDropCommand(Console console) {
@@ -40,15 +40,14 @@ final class TableDropCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException, IOException {
         NodeHttp node = options.node();
         JsonObject plan = node.delete(TableCommand.path(name) + "?dry_run=true");
-        List<String> lines = new ArrayList<>(List.of("To be removed for good: the table " + name + " with "
-                + Wording.count(plan.getLong("rows"), "row") + "."));
+        List<String> lines = new ArrayList<>(List.of("Table " + name + " with "
+                + Wording.count(plan.getLong("rows"), "row") + " will be permanently deleted."));
         if (plan.getBoolean("begins_again")) {
-            lines.add(
-                    "The topic is to be a table still (table.enable), so another one begins with the records that it has.");
+            lines.add("The topic still has table.enable=true, so a new table will be built from its current records.");
         }
         Confirmation.require(console, lines, yes);
         node.delete(TableCommand.path(name));
-        console.say("Removed the table " + name + ".");
+        console.say("Dropped table " + name + ".");
         return ExitCode.OK;
     }
 }

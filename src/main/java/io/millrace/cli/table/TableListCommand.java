@@ -13,7 +13,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** Lists topics that are tables. */
-@Command(name = "list", description = "List topics that are tables, with what each has and how far it is behind.")
+@Command(name = "list", description = "List tables with their size and lag.")
 final class TableListCommand implements Callable<Integer> {
     private final Console console;
 
@@ -26,7 +26,7 @@ final class TableListCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        Table table = new Table("table", "rows", "size", "files", "rejected", "records behind");
+        Table table = new Table("table", "rows", "size", "files", "rejected", "lag");
         JsonObject response = options.node().ask("/admin/tables");
         List<JsonObject> found = response.getJsonArray("tables").stream()
                 .map(JsonObject.class::cast)
@@ -41,7 +41,7 @@ final class TableListCommand implements Callable<Integer> {
         table.print(console);
         found.stream()
                 .filter(one -> !one.getString("trouble").isEmpty())
-                .forEach(one -> console.note(one.getString("name") + " does not go on: " + one.getString("trouble")));
+                .forEach(one -> console.note(one.getString("name") + " is stalled: " + one.getString("trouble")));
         if (!response.getJsonArray("unanswered").isEmpty()) {
             throw CommandFailure.failed("The list may be incomplete: brokers "
                     + response.getJsonArray("unanswered").encode()

@@ -13,7 +13,7 @@ import picocli.CommandLine.Parameters;
 /** Has rejected records translated again. */
 @Command(
         name = "retry",
-        description = "Translate the records again that did not fit, as when their schema has been registered since.")
+        description = "Translate rejected records again, for example after their schema has been registered.")
 final class TableRetryCommand implements Callable<Integer> {
     private final Console console;
 
@@ -32,13 +32,14 @@ final class TableRetryCommand implements Callable<Integer> {
         JsonObject done = options.node().post(TableCommand.path(name) + "/retry", new JsonObject());
         long before = done.getLong("rejected_before");
         if (before == 0) {
-            console.say("Nothing to do: every record of " + name + " is in the table.");
+            console.say("Nothing to do: table " + name + " has no rejected records.");
         } else if (done.getString("state").equals("running")) {
-            console.say("It goes on without you: 'millrace table describe " + name + "' says what is left.");
+            console.say("The retry continues in the background. Run 'millrace table describe " + name
+                    + "' to check progress.");
         } else {
             long left = done.getLong("rejected");
-            console.say(Wording.count(before - left, "record") + " came into the table; "
-                    + Wording.count(left, "record") + " still do not fit.");
+            console.say("Added " + Wording.count(before - left, "record") + " to the table; "
+                    + Wording.count(left, "record") + " still rejected.");
         }
         return ExitCode.OK;
     }

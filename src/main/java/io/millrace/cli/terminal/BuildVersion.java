@@ -16,7 +16,7 @@ public final class BuildVersion {
         try (InputStream in = BuildVersion.class.getResourceAsStream(RESOURCE)) {
             return in == null ? "development" : new String(in.readAllBytes(), StandardCharsets.UTF_8).trim();
         } catch (IOException e) {
-            throw new UncheckedIOException("The jar's " + RESOURCE + " cannot be read", e);
+            throw new UncheckedIOException("Cannot read " + RESOURCE + " from the jar", e);
         }
     }
 }

@@ -22,10 +22,12 @@ public final class Confirmation {
         if (agreedInAdvance) {
             return;
         }
-        console.ask("Type yes to go on: ");
+        console.ask("Type yes to continue: ");
         String answer = firstLine(console);
         if (!answer.strip().toLowerCase(Locale.ROOT).equals("yes")) {
-            String why = answer.isEmpty() ? "there was no answer; --yes answers in advance" : "the answer was not yes";
+            String why = answer.isEmpty()
+                    ? "no confirmation was given. Use --yes to skip the prompt"
+                    : "the answer was not yes";
             throw CommandFailure.failed("Nothing was changed: " + why + ".");
         }
     }

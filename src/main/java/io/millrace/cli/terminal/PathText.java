@@ -13,8 +13,8 @@ public final class PathText {
         try {
             return Path.of(text);
         } catch (InvalidPathException unnameable) {
-            throw new TypeConversionException("'" + text + "' cannot be the name of a file in this locale."
-                    + " Run the command with LC_ALL=C.UTF-8 in its environment");
+            throw new TypeConversionException(
+                    "'" + text + "' is not a valid file name in this locale. Run the command with LC_ALL=C.UTF-8");
         }
     }
 }

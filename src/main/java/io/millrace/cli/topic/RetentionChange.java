@@ -26,20 +26,21 @@ final class RetentionChange {
         next.forEach((key, value) -> {
             String before = now.getOrDefault(key, "");
             if (LIMITS.contains(key) && isSmaller(before, value)) {
-                losses.add(key + " goes from " + before + " to " + value + ": records beyond it are removed.");
+                losses.add(key + " changes from " + before + " to " + value
+                        + ": records beyond the new limit will be deleted.");
             }
             if (key.equals(POLICY) && adds("delete", before, value)) {
                 losses.add(
-                        "cleanup.policy starts to delete: records beyond retention.ms and retention.bytes are removed.");
+                        "cleanup.policy adds delete: records beyond retention.ms and retention.bytes will be deleted.");
             }
             if (key.equals(POLICY) && adds("compact", before, value)) {
-                losses.add("cleanup.policy starts to compact: only the newest record of each key stays.");
+                losses.add("cleanup.policy adds compact: only the latest record for each key will be kept.");
             }
         });
         if (leavesTheStore(now, next)) {
-            losses.add(
-                    "remote.storage.enable is turned off with remote.log.delete.on.disable=true: all records that are only in"
-                            + " the object store are removed. remote.log.copy.disable=true keeps them.");
+            losses.add("remote.storage.enable is disabled with remote.log.delete.on.disable=true: all records that"
+                    + " exist only in remote storage will be deleted. To keep them, use"
+                    + " remote.log.copy.disable=true instead.");
         }
         losses.sort(null);
         return losses;

@@ -29,7 +29,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Changes a topic: more partitions, other settings. Asks first when records would go. */
-@Command(name = "alter", description = "Add partitions to a topic or change its settings.")
+@Command(name = "alter", description = "Add partitions to a topic or change its configs.")
 final class TopicAlterCommand implements Callable<Integer> {
     private final Console console;
 
@@ -42,24 +42,24 @@ final class TopicAlterCommand implements Callable<Integer> {
     @Option(
             names = {"-p", "--partitions"},
             paramLabel = "n",
-            description = "New number of partitions; it can only grow.")
+            description = "New partition count. It can only be increased.")
     private Optional<Integer> partitions = Optional.empty();
 
     @Option(
             names = {"-c", "--config"},
             paramLabel = "key=value",
-            description = "Setting to change, such as retention.ms=3d; repeatable.")
+            description = "Topic config to set, such as retention.ms=3d. Repeatable.")
     private Map<String, String> configs = new LinkedHashMap<>();
 
     @Option(
             names = "--delete-config",
             paramLabel = "key",
-            description = "Setting to return to its default; repeatable.")
+            description = "Topic config to reset to its default. Repeatable.")
     private List<String> deletedConfigs = List.of();
 
     @Option(
             names = {"-y", "--yes"},
-            description = "Do not ask when records would be removed.")
+            description = "Skip the confirmation prompt for changes that can delete records.")
     private boolean yes;
 
     TopicAlterCommand(Console console) {
@@ -69,7 +69,7 @@ final class TopicAlterCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException, ExecutionException, IOException {
         if (partitions.isEmpty() && configs.isEmpty() && deletedConfigs.isEmpty()) {
-            throw CommandFailure.usage("Nothing to change: give --partitions, --config or --delete-config.");
+            throw CommandFailure.usage("Nothing to change. Specify --partitions, --config or --delete-config.");
         }
         configs = Quantity.plain(configs);
         try (Topics topics = Topics.connect(client)) {
@@ -90,7 +90,7 @@ final class TopicAlterCommand implements Callable<Integer> {
         List<String> losses = losses(topics.config(name));
         if (!losses.isEmpty()) {
             List<String> plan = new ArrayList<>();
-            plan.add("This change of topic " + name + " can remove records for good:");
+            plan.add("This change to topic " + name + " can permanently delete records:");
             losses.forEach(loss -> plan.add("  " + loss));
             Confirmation.require(console, plan, yes);
         }
@@ -101,7 +101,7 @@ final class TopicAlterCommand implements Callable<Integer> {
                 .incrementalAlterConfigs(Map.of(Topics.resource(name), operations))
                 .all()
                 .get();
-        console.say("Changed " + Wording.count(operations.size(), "setting") + " of topic " + name + ".");
+        console.say("Updated " + Wording.count(operations.size(), "config") + " of topic " + name + ".");
     }
 
     private List<String> losses(Config current) {

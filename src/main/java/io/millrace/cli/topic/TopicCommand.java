@@ -11,8 +11,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "topic",
         synopsisSubcommandLabel = "COMMAND",
-        description =
-                "Create, list, describe, change, delete and restore topics; show what of them is in an object store.")
+        description = "Create, list, describe, alter, delete and restore topics.")
 public final class TopicCommand implements Runnable {
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -24,12 +23,12 @@ public final class TopicCommand implements Runnable {
                 .addSubcommand("describe", new TopicDescribeCommand(console))
                 .addSubcommand("alter", new TopicAlterCommand(console))
                 .addSubcommand("delete", new TopicDeleteCommand(console))
-                .addSubcommand("store", new TopicStoreCommand(console))
+                .addSubcommand("storage", new TopicStoreCommand(console))
                 .addSubcommand("restore", new TopicRestoreCommand(console));
     }
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "Which topic command?");
+        throw new ParameterException(spec.commandLine(), "Missing topic subcommand.");
     }
 }

@@ -41,16 +41,16 @@ final class TopicCreateCommand implements Callable<Integer> {
     @Option(
             names = {"-r", "--replication-factor"},
             paramLabel = "n",
-            description = "Copies of each partition. Default: the broker's default.replication.factor.")
+            description = "Number of replicas per partition. Default: the broker's default.replication.factor.")
     private Optional<Short> replicationFactor = Optional.empty();
 
     @Option(
             names = {"-c", "--config"},
             paramLabel = "key=value",
-            description = "Setting of the topic, such as retention.ms=3d or segment.bytes=10MB; repeatable.")
+            description = "Topic config, such as retention.ms=3d or segment.bytes=10MB. Repeatable.")
     private Map<String, String> configs = new LinkedHashMap<>();
 
-    @Option(names = "--if-not-exists", description = "Succeed when the topic is there already.")
+    @Option(names = "--if-not-exists", description = "Do not fail if the topic already exists.")
     private boolean ifNotExists;
 
     TopicCreateCommand(Console console) {
@@ -76,18 +76,18 @@ final class TopicCreateCommand implements Callable<Integer> {
             int count = result.numPartitions(name).get();
             console.say("Created topic " + name + " with " + Wording.count(count, "partition") + ".");
             if (names.indexOf(name) > 0 && name.matches("\\d+")) {
-                console.note("If " + name + " was to be the number of partitions, that is --partitions " + name
-                        + "; 'millrace topic delete " + name + "' takes this topic away.");
+                console.note("If you meant " + name + " as the partition count, use --partitions " + name
+                        + ". Run 'millrace topic delete " + name + "' to delete this topic.");
             }
         } catch (ExecutionException e) {
             if (!(e.getCause() instanceof TopicExistsException)) {
                 throw e;
             }
             if (!ifNotExists) {
-                throw CommandFailure.failed("Topic " + name + " exists already at " + client.bootstrap()
-                        + ". Pass --if-not-exists to accept that, or 'millrace topic alter' to change it.");
+                throw CommandFailure.failed("Topic " + name + " already exists at " + client.bootstrap()
+                        + ". Use --if-not-exists to ignore this error, or 'millrace topic alter' to change the topic.");
             }
-            console.say("Topic " + name + " exists already; nothing was changed.");
+            console.say("Topic " + name + " already exists. Nothing was changed.");
         }
     }
 }

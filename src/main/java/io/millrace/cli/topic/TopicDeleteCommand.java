@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Deletes topics with all their records, after showing what goes and asking. */
-@Command(name = "delete", description = "Delete topics and all their records, after asking.")
+@Command(name = "delete", description = "Delete topics and all their records. Prompts for confirmation.")
 final class TopicDeleteCommand implements Callable<Integer> {
     private final Console console;
 
@@ -33,7 +33,7 @@ final class TopicDeleteCommand implements Callable<Integer> {
 
     @Option(
             names = {"-y", "--yes"},
-            description = "Do not ask.")
+            description = "Skip the confirmation prompt.")
     private boolean yes;
 
     TopicDeleteCommand(Console console) {
@@ -55,9 +55,9 @@ final class TopicDeleteCommand implements Callable<Integer> {
             topics.admin().deleteTopics(described.keySet()).all().get();
             described.keySet().forEach(name -> console.say("Deleted topic " + name + "."));
             if (!stored.isEmpty()) {
-                console.say(
-                        "What the object store has of " + Wording.names(stored)
-                                + " stays for remote.deleted.topics.ms: 'millrace topic restore' lists until when it can come back.");
+                console.say("The remote data of " + Wording.names(stored)
+                        + " is retained for remote.deleted.topics.ms. Run 'millrace topic restore' to see how long it"
+                        + " can be restored.");
             }
         }
         return ExitCode.OK;
@@ -79,9 +79,9 @@ final class TopicDeleteCommand implements Callable<Integer> {
         List<String> plan = new ArrayList<>();
         plan.add(
                 stored.isEmpty()
-                        ? "To be deleted for good, with all records:"
-                        : "To be deleted, with all records; only what the object store has of " + Wording.names(stored)
-                                + " may come back:");
+                        ? "These topics and all their records will be permanently deleted:"
+                        : "These topics and all their records will be deleted. Only the remote data of "
+                                + Wording.names(stored) + " may be restorable:");
         for (TopicDescription topic : topics) {
             plan.add(String.format(
                     Locale.ROOT,

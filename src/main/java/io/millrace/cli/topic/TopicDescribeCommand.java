@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Shows topics: settings, and leader, replicas and offsets of each partition. */
-@Command(name = "describe", description = "Show settings, partitions and offsets of topics.")
+@Command(name = "describe", description = "Show the configs, partitions and offsets of topics.")
 final class TopicDescribeCommand implements Callable<Integer> {
     private final Console console;
 
@@ -34,7 +34,7 @@ final class TopicDescribeCommand implements Callable<Integer> {
     @Parameters(arity = "1..*", paramLabel = "topic", description = "Name of the topic.")
     private List<String> names = List.of();
 
-    @Option(names = "--all-configs", description = "Show every setting, not only those that were changed.")
+    @Option(names = "--all-configs", description = "Show all configs, not only topic-level overrides.")
     private boolean allConfigs;
 
     TopicDescribeCommand(Console console) {
@@ -60,7 +60,7 @@ final class TopicDescribeCommand implements Callable<Integer> {
 
     private void heading(TopicDescription topic, Config config) {
         int count = topic.partitions().size();
-        console.line("Topic " + topic.name() + ", id " + topic.topicId() + ", " + Wording.count(count, "partition"));
+        console.line("Topic " + topic.name() + ", ID " + topic.topicId() + ", " + Wording.count(count, "partition"));
         config.entries().stream()
                 .filter(entry -> allConfigs || entry.source() == ConfigSource.DYNAMIC_TOPIC_CONFIG)
                 .map(TopicDescribeCommand::setting)
@@ -80,7 +80,7 @@ final class TopicDescribeCommand implements Callable<Integer> {
 
     private static Table partitions(
             TopicDescription topic, Map<TopicPartition, Long> starts, Map<TopicPartition, Long> ends) {
-        Table table = new Table("partition", "leader", "replicas", "in-sync", "start", "end");
+        Table table = new Table("partition", "leader", "replicas", "isr", "start", "end");
         for (TopicPartitionInfo partition : topic.partitions()) {
             TopicPartition key = new TopicPartition(topic.name(), partition.partition());
             table.row(
@@ -99,7 +99,7 @@ final class TopicDescribeCommand implements Callable<Integer> {
         Map<TopicPartition, Long> onDisk = topics.offsets(List.of(topic), OffsetSpec.earliestLocal());
         Map<TopicPartition, Long> inStore = topics.offsets(List.of(topic), OffsetSpec.latestTiered());
         Map<TopicPartition, Long> starts = topics.offsets(List.of(topic), OffsetSpec.earliest());
-        Table table = new Table("partition", "in the object store up to", "on disks from");
+        Table table = new Table("partition", "last remote offset", "local start offset");
         for (TopicPartitionInfo partition : topic.partitions()) {
             TopicPartition key = new TopicPartition(topic.name(), partition.partition());
             Long last = inStore.get(key);

@@ -16,7 +16,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Lists topics, one name a line. */
-@Command(name = "list", description = "List the names of all topics.")
+@Command(name = "list", description = "List topics.")
 final class TopicListCommand implements Callable<Integer> {
     private final Console console;
 
@@ -25,10 +25,10 @@ final class TopicListCommand implements Callable<Integer> {
 
     @Option(
             names = {"-l", "--long"},
-            description = "Show partitions, replication factor and number of records too.")
+            description = "Also show the partition count, replication factor and record count.")
     private boolean detailed;
 
-    @Option(names = "--internal", description = "Include the broker's internal topics.")
+    @Option(names = "--internal", description = "Include internal topics.")
     private boolean internal;
 
     TopicListCommand(Console console) {

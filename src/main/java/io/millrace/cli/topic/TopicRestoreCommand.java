@@ -21,8 +21,8 @@ import picocli.CommandLine.Parameters;
 /** Brings a deleted topic back whose records are still in the object store; without a name it lists them. */
 @Command(
         name = "restore",
-        description =
-                "Bring back a deleted topic from the object store. Without a name, list those that can come back.")
+        description = "Restore a deleted topic from tiered storage. Without a topic name, list the topics that can"
+                + " be restored.")
 final class TopicRestoreCommand implements Callable<Integer> {
     private static final String DELETED = "/admin/deleted-topics";
 
@@ -37,13 +37,13 @@ final class TopicRestoreCommand implements Callable<Integer> {
     @Option(
             names = "--id",
             paramLabel = "id",
-            description = "Id of the topic, where several had this name; the one that was deleted last without it.")
+            description = "Topic ID, if several deleted topics had this name. Default: the most recently deleted one.")
     private Optional<String> id = Optional.empty();
 
     @Option(
             names = "--as",
             paramLabel = "name",
-            description = "New name, for instance because there is a topic of the old one again.")
+            description = "Restore under a new name, for example if the original name is in use.")
     private Optional<String> newName = Optional.empty();
 
     @Option(names = "--allow-missing", description = "Restore the topic even if some of its objects are missing.")
@@ -57,7 +57,7 @@ final class TopicRestoreCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         if (topic.isEmpty()) {
             if (id.isPresent() || newName.isPresent()) {
-                throw CommandFailure.usage("Say which topic: give its name.");
+                throw CommandFailure.usage("--id and --as require a topic name.");
             }
             list(node.node().ask(DELETED).getJsonArray("topics"));
             return ExitCode.OK;
@@ -73,23 +73,22 @@ final class TopicRestoreCommand implements Callable<Integer> {
         JsonObject restored = node.node().post(path, new JsonObject());
         JsonArray missing = restored.getJsonArray("missing", new JsonArray());
         if (!missing.isEmpty()) {
-            console.say("Topic " + restored.getString("topic") + " is restored, but these records may be lost:");
+            console.say("Restored topic " + restored.getString("topic") + ", but these records may be lost:");
             missing.forEach(line -> console.say("  " + line));
             return ExitCode.OK;
         }
-        console.say("Topic " + restored.getString("topic") + " is back with "
-                + Wording.count(restored.getInteger("partitions"), "partition")
-                + " and the " + Wording.count(restored.getLong("records"), "record")
-                + " of it that were in the object store.");
+        console.say("Restored topic " + restored.getString("topic") + " with "
+                + Wording.count(restored.getInteger("partitions"), "partition") + " and "
+                + Wording.count(restored.getLong("records"), "record") + " from remote storage.");
         return ExitCode.OK;
     }
 
     private void list(JsonArray topics) {
         if (topics.isEmpty()) {
-            console.say("No deleted topic can be brought back.");
+            console.say("No deleted topics can be restored.");
             return;
         }
-        Table table = new Table("topic", "partitions", "records", "until", "id");
+        Table table = new Table("topic", "partitions", "records", "restorable until", "id");
         topics.stream()
                 .map(JsonObject.class::cast)
                 .forEach(one -> table.row(

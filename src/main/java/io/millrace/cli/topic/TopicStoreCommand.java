@@ -18,8 +18,9 @@ import picocli.CommandLine.Parameters;
 
 /** Shows what of a topic is in the object store and what on disks. */
 @Command(
-        name = "store",
-        description = "Show what of a topic is in the object store, what that costs, and when the next copy is due.")
+        name = "storage",
+        aliases = "store",
+        description = "Show a topic's tiered storage status: local and remote size, cost, and the next upload.")
 final class TopicStoreCommand implements Callable<Integer> {
     private final Console console;
 
@@ -37,13 +38,15 @@ final class TopicStoreCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         JsonObject stored = node.node().ask("/admin/topics/" + NodeHttp.escaped(topic) + "/store");
         if (!stored.getBoolean("enabled") && stored.getLong("store_objects") == 0) {
-            console.say("Topic " + topic + " is on disks alone: remote.storage.enable=true has it copied to a store.");
+            console.say("Topic " + topic
+                    + " is stored only on local disks. Set remote.storage.enable=true to enable tiered storage.");
             showRequests(stored);
             return ExitCode.OK;
         }
         console.line(String.format(
                 Locale.ROOT,
-                "Topic %s has %s in %s, for %.2f a month (remote.store.price.gb.month), and %s on the disks of its leaders.",
+                "Topic %s has %s in %s in remote storage, at a cost of %.2f per month"
+                        + " (remote.store.price.gb.month), and %s on its leaders' local disks.",
                 topic,
                 bytes(stored, "store_bytes"),
                 Wording.count(stored.getLong("store_objects"), "object"),
@@ -51,14 +54,15 @@ final class TopicStoreCommand implements Callable<Integer> {
                 bytes(stored, "disk_bytes")));
         showRequests(stored);
         for (JsonObject away : entries(stored, "away")) {
-            console.line("Node %d has not been able to use the store for %s. %s"
+            console.line("Broker %d has been unable to access remote storage for %s. %s"
                     .formatted(
                             away.getInteger("broker"),
                             Amounts.duration(away.getLong("seconds") * 1_000),
-                            Objects.toString(away.getString("reason"), "Its log says why.")));
+                            Objects.toString(away.getString("reason"), "See its log for the cause.")));
         }
         stored.getJsonArray("unanswered")
-                .forEach(silent -> console.note("Node " + silent + " did not answer: its disks are not counted."));
+                .forEach(silent ->
+                        console.note("Broker " + silent + " did not respond, so its local data is not included."));
         partitions(stored).print(console);
         return ExitCode.OK;
     }
@@ -70,20 +74,21 @@ final class TopicStoreCommand implements Callable<Integer> {
         }
         console.line(String.format(
                 Locale.ROOT,
-                "At the rate of the last %s, the cluster sends %,d writes, %,d listings and %,d reads a month for all topics and backups, for"
-                        + " %.2f (remote.store.price.1000.*).",
+                "At the rate of the last %s, the cluster sends %,d write, %,d list and %,d read requests per"
+                        + " month for all topics and backups, at a cost of %.2f (remote.store.price.1000.*).",
                 Amounts.duration(requests.getLong("window_ms")),
                 requests.getLong("writes_per_month"),
                 requests.getLong("lists_per_month"),
                 requests.getLong("reads_per_month"),
                 requests.getDouble("cost_per_month")));
         requests.getJsonArray("unanswered")
-                .forEach(node -> console.note("Node " + node + " did not respond: its requests are not counted."));
+                .forEach(
+                        node -> console.note("Broker " + node + " did not respond, so its requests are not included."));
     }
 
     private static Table partitions(JsonObject stored) {
-        Table table =
-                new Table("partition", "start", "in the store before", "there", "on disks from", "here", "next copy");
+        Table table = new Table(
+                "partition", "start", "remote end", "remote size", "local start", "local size", "next upload");
         for (JsonObject partition : entries(stored, "partitions")) {
             table.row(
                     partition.getInteger("partition"),
@@ -103,9 +108,11 @@ final class TopicStoreCommand implements Callable<Integer> {
             return "-";
         }
         if (partition.getLong("waiting_bytes") > 0) {
-            return bytes(partition, "waiting_bytes") + " wait";
+            return bytes(partition, "waiting_bytes") + " pending";
         }
-        return dueInMs == 0 ? "after the next write" : "in " + Amounts.duration(dueInMs) + ", or when full";
+        return dueInMs == 0
+                ? "after the next write"
+                : "in " + Amounts.duration(dueInMs) + ", or when the segment is full";
     }
 
     private static String bytes(JsonObject of, String field) {

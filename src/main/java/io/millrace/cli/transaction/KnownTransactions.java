@@ -23,8 +23,8 @@ final class KnownTransactions {
                 described.put(id, asked.description(id).get());
             } catch (ExecutionException e) {
                 if (e.getCause() instanceof TransactionalIdNotFoundException) {
-                    throw CommandFailure.failed("Nobody has used the transactional id " + id
-                            + ". 'millrace transaction list' shows what there is.");
+                    throw CommandFailure.failed("Transactional ID " + id
+                            + " was not found. Run 'millrace transaction list' to list transactional IDs.");
                 }
                 throw e;
             }

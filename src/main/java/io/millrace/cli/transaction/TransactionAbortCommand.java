@@ -23,8 +23,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "abort",
         description = {
-            "Abort the ongoing transactions of transactional ids; their producers are fenced.",
-            "Or end one that hangs on a partition, as 'find-hanging' shows it."
+            "Abort the ongoing transactions of the given transactional IDs and fence their producers.",
+            "With --hanging and --producer-id, abort a hanging transaction reported by 'find-hanging'."
         })
 final class TransactionAbortCommand implements Callable<Integer> {
     private final Console console;
@@ -32,21 +32,21 @@ final class TransactionAbortCommand implements Callable<Integer> {
     @Mixin
     private ClientOptions client = new ClientOptions();
 
-    @Parameters(arity = "0..*", paramLabel = "id", description = "Transactional id.")
+    @Parameters(arity = "0..*", paramLabel = "transactional-id", description = "Transactional ID.")
     private List<String> ids = List.of();
 
     @Option(
             names = "--hanging",
             paramLabel = "topic-partition",
-            description = "Partition on which a transaction hangs, such as orders-3.")
+            description = "Partition with the hanging transaction, such as orders-3.")
     private Optional<String> hanging = Optional.empty();
 
-    @Option(names = "--producer-id", paramLabel = "id", description = "Producer id of the transaction that hangs.")
+    @Option(names = "--producer-id", paramLabel = "id", description = "Producer ID of the hanging transaction.")
     private Optional<Long> producerId = Optional.empty();
 
     @Option(
             names = {"-y", "--yes"},
-            description = "Do not ask.")
+            description = "Skip the confirmation prompt.")
     private boolean yes;
 
     TransactionAbortCommand(Console console) {
@@ -58,7 +58,7 @@ final class TransactionAbortCommand implements Callable<Integer> {
         boolean one = hanging.isPresent() && producerId.isPresent();
         if (one == !ids.isEmpty() || hanging.isPresent() != producerId.isPresent()) {
             throw CommandFailure.usage(
-                    "Name transactional ids, or --hanging and --producer-id of a transaction that no coordinator knows.");
+                    "Specify either transactional IDs, or both --hanging and --producer-id for a hanging transaction.");
         }
         try (Admin admin = client.admin()) {
             if (one) {
@@ -71,14 +71,14 @@ final class TransactionAbortCommand implements Callable<Integer> {
     }
 
     private void abort(Admin admin) throws InterruptedException, ExecutionException, IOException {
-        List<String> plan = new ArrayList<>(List.of("To be aborted, with their producers fenced:"));
+        List<String> plan = new ArrayList<>(List.of("These transactions will be aborted and their producers fenced:"));
         for (var described : KnownTransactions.describe(admin, ids).entrySet()) {
             plan.add("  " + described.getKey() + ": " + described.getValue().state() + ", "
                     + Wording.count(described.getValue().topicPartitions().size(), "partition"));
         }
         Confirmation.require(console, plan, yes);
         admin.fenceProducers(ids).all().get();
-        ids.forEach(id -> console.say("Aborted what was ongoing in " + id + "."));
+        ids.forEach(id -> console.say("Aborted any ongoing transaction of " + id + "."));
     }
 
     private void abortHanging(Admin admin, TopicPartition partition, long producer)
@@ -88,20 +88,20 @@ final class TransactionAbortCommand implements Callable<Integer> {
                         .filter(each -> each.producer().producerId() == producer)
                         .findFirst()
                         .orElseThrow(() -> CommandFailure.failed(
-                                "Producer id " + producer + " has no open transaction on " + partition + "."));
+                                "Producer ID " + producer + " has no open transaction on " + partition + "."));
         Confirmation.require(
                 console,
-                List.of("To be aborted: the transaction of producer id " + producer + " on " + partition
-                        + ", open since offset " + open.startOffset() + "."),
+                List.of("The transaction of producer ID " + producer + " on " + partition + ", open since offset "
+                        + open.startOffset() + ", will be aborted."),
                 yes);
         admin.abortTransaction(open.abort()).all().get();
-        console.say("Aborted the transaction of producer id " + producer + " on " + partition + ".");
+        console.say("Aborted the transaction of producer ID " + producer + " on " + partition + ".");
     }
 
     private static TopicPartition partition(String text) {
         int dash = text.lastIndexOf('-');
         if (dash <= 0 || !text.substring(dash + 1).matches("\\d{1,9}")) {
-            throw CommandFailure.usage("'" + text + "' is no partition: write it like orders-3.");
+            throw CommandFailure.usage("Invalid partition '" + text + "'. Expected topic-partition, such as orders-3.");
         }
         return new TopicPartition(text.substring(0, dash), Integer.parseInt(text.substring(dash + 1)));
     }

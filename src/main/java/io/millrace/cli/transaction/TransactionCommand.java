@@ -12,7 +12,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "transaction",
         synopsisSubcommandLabel = "COMMAND",
-        description = "List, describe and abort transactions, and find those that hang.")
+        description = "List, describe and abort transactions, and find hanging transactions.")
 public final class TransactionCommand implements Runnable {
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -27,6 +27,6 @@ public final class TransactionCommand implements Runnable {
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "Which transaction command?");
+        throw new ParameterException(spec.commandLine(), "Missing transaction subcommand.");
     }
 }

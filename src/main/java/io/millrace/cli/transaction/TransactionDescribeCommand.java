@@ -27,9 +27,10 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "describe",
         description = {
-            "Show coordinator, producer, state, age and partitions of transactional ids.",
-            "With --http also their owners: the client and the host that last used each, which Kafka's protocol does not tell."
-                    + " They are in no log, so that nobody may know them after restarts."
+            "Show the coordinator, producer, state, age and partitions of transactional IDs.",
+            "With --http, also show the client ID and host that last used each transactional ID. The"
+                    + " Kafka protocol does not expose them. They are not persisted, so they can be unknown after a"
+                    + " restart."
         })
 final class TransactionDescribeCommand implements Callable<Integer> {
     private static final List<String> COLUMNS =
@@ -41,10 +42,13 @@ final class TransactionDescribeCommand implements Callable<Integer> {
     @Mixin
     private ClientOptions client = new ClientOptions();
 
-    @Parameters(arity = "1..*", paramLabel = "id", description = "Transactional id.")
+    @Parameters(arity = "1..*", paramLabel = "transactional-id", description = "Transactional ID.")
     private List<String> ids = List.of();
 
-    @Option(names = "--http", paramLabel = "host:port", description = "HTTP address of any node, to ask for owners.")
+    @Option(
+            names = "--http",
+            paramLabel = "host:port",
+            description = "HTTP address of any broker, used to look up the client ID and host.")
     private Optional<String> http = Optional.empty();
 
     TransactionDescribeCommand(Console console, Clock clock) {
@@ -72,7 +76,7 @@ final class TransactionDescribeCommand implements Callable<Integer> {
         }
         JsonObject known = node.get().ask("/admin/transactions/" + NodeHttp.escaped(id));
         String client = known.getString("client_id");
-        return client == null ? "not known" : client + " (" + known.getString("client_host", "-") + ")";
+        return client == null ? "unknown" : client + " (" + known.getString("client_host", "-") + ")";
     }
 
     private void addTo(Table table, String id, TransactionDescription transaction, Optional<NodeHttp> node)

@@ -17,7 +17,8 @@ import picocli.CommandLine.Option;
 /** Finds transactions that are open on a partition and that no coordinator will end. */
 @Command(
         name = "find-hanging",
-        description = "Find transactions that hold readers back and that no coordinator knows of.")
+        description = "Find hanging transactions, which block read_committed consumers and are unknown to their"
+                + " coordinator.")
 final class TransactionFindHangingCommand implements Callable<Integer> {
     private final Console console;
     private final Clock clock;
@@ -25,15 +26,19 @@ final class TransactionFindHangingCommand implements Callable<Integer> {
     @Mixin
     private ClientOptions client = new ClientOptions();
 
-    @Option(names = "--topic", paramLabel = "topic", split = ",", description = "Only in these topics. Default: all.")
+    @Option(
+            names = "--topic",
+            paramLabel = "topic",
+            split = ",",
+            description = "Comma-separated topics to search. Default: all topics.")
     private List<String> topics = List.of();
 
     @Option(
             names = "--older-than",
             paramLabel = "duration",
             defaultValue = "PT15M",
-            description = "Only those that wrote nothing for so long; not below the timeout of a healthy transaction. "
-                    + "Default: ${DEFAULT-VALUE}.")
+            description = "Report only transactions that have been idle for this long. Do not set it below the timeout"
+                    + " of a healthy transaction. Default: ${DEFAULT-VALUE}.")
     private Duration olderThan = Duration.ofMinutes(15);
 
     TransactionFindHangingCommand(Console console, Clock clock) {
@@ -51,10 +56,10 @@ final class TransactionFindHangingCommand implements Callable<Integer> {
                     .toList();
             List<OpenTransaction> hanging = transactions.hanging(old);
             if (hanging.isEmpty()) {
-                console.say("No transaction hangs.");
+                console.say("No hanging transactions found.");
                 return ExitCode.OK;
             }
-            Table table = new Table("partition", "producer id", "epoch", "start offset", "silent for");
+            Table table = new Table("partition", "producer id", "epoch", "start offset", "idle for");
             for (OpenTransaction open : hanging) {
                 table.row(
                         open.partition(),
@@ -64,7 +69,7 @@ final class TransactionFindHangingCommand implements Callable<Integer> {
                         Duration.ofMillis(clock.nowMs() - open.producer().lastTimestamp()));
             }
             table.print(console);
-            console.note("'millrace transaction abort --hanging PARTITION --producer-id ID' ends one.");
+            console.note("To abort one, run 'millrace transaction abort --hanging PARTITION --producer-id ID'.");
         }
         return ExitCode.OK;
     }

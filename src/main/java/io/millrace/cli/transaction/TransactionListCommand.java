@@ -24,7 +24,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Lists transactional ids. */
-@Command(name = "list", description = "List transactional ids with their coordinator, producer and state.")
+@Command(name = "list", description = "List transactional IDs with their coordinator, producer ID and state.")
 final class TransactionListCommand implements Callable<Integer> {
     private final Console console;
 
@@ -35,17 +35,20 @@ final class TransactionListCommand implements Callable<Integer> {
             names = "--state",
             paramLabel = "state",
             split = ",",
-            description = "Only ids in these states: empty, ongoing, prepare-commit, prepare-abort, complete-commit, "
-                    + "complete-abort.")
+            description = "List only transactions in these states: empty, ongoing, prepare-commit, prepare-abort,"
+                    + " complete-commit, complete-abort.")
     private Set<String> states = Set.of();
 
     @Option(
             names = "--longer-than",
             paramLabel = "duration",
-            description = "Only transactions that began longer ago, such as PT5M.")
+            description = "List only transactions that started longer ago than this, such as PT5M.")
     private Optional<Duration> longerThan = Optional.empty();
 
-    @Option(names = "--pattern", paramLabel = "regex", description = "Only ids that match as a whole.")
+    @Option(
+            names = "--pattern",
+            paramLabel = "regex",
+            description = "List only transactional IDs that fully match this regular expression.")
     private Optional<String> pattern = Optional.empty();
 
     TransactionListCommand(Console console) {
@@ -75,7 +78,7 @@ final class TransactionListCommand implements Callable<Integer> {
         return Arrays.stream(TransactionState.values())
                 .filter(state -> state.toString().equalsIgnoreCase(wanted))
                 .findFirst()
-                .orElseThrow(() -> CommandFailure.usage(
-                        "There is no state '" + text + "' of a transaction: --help names those that exist."));
+                .orElseThrow(() ->
+                        CommandFailure.usage("Unknown transaction state '" + text + "'. See --help for valid states."));
     }
 }

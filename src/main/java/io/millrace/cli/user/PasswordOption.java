@@ -13,7 +13,8 @@ import picocli.CommandLine.Option;
 final class PasswordOption {
     @Option(
             names = "--password-stdin",
-            description = "Read the password from standard input; otherwise one is made and printed once.")
+            description =
+                    "Read the password from standard input. By default, a password is generated and printed once.")
     private boolean given;
 
     /** The password: the first line of standard input, or a new one. */
@@ -24,7 +25,7 @@ final class PasswordOption {
         BufferedReader input = new BufferedReader(new InputStreamReader(console.in(), StandardCharsets.UTF_8));
         String line = input.readLine();
         if (line == null || line.isEmpty()) {
-            throw CommandFailure.usage("There is no password on standard input.");
+            throw CommandFailure.usage("No password was provided on standard input.");
         }
         return line;
     }
@@ -32,7 +33,7 @@ final class PasswordOption {
     /** Shows a password that was made here, on its own line for programs; it cannot be asked for again. */
     void show(Console console, String user, String password) {
         if (!given) {
-            console.note("The password of " + user + ", shown only now:");
+            console.note("Password for " + user + " (it will not be shown again):");
             console.say(password);
         }
     }

@@ -38,8 +38,8 @@ record UserAccounts(Admin admin) implements AutoCloseable {
         TreeMap<String, UserScramCredentialsDescription> known = all();
         UserScramCredentialsDescription user = known.get(name);
         if (user == null) {
-            throw CommandFailure.failed("There is no user " + name + "." + NearNames.hint(name, known.keySet())
-                    + " 'millrace user list' shows all.");
+            throw CommandFailure.failed("User " + name + " does not exist." + NearNames.hint(name, known.keySet())
+                    + " Run 'millrace user list' to list users.");
         }
         return user;
     }

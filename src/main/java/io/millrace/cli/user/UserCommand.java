@@ -11,7 +11,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "user",
         synopsisSubcommandLabel = "COMMAND",
-        description = "Create, list and delete users, and give them new passwords.")
+        description = "Manage SASL/SCRAM users and their passwords.")
 public final class UserCommand implements Runnable {
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -26,6 +26,6 @@ public final class UserCommand implements Runnable {
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "Which user command?");
+        throw new ParameterException(spec.commandLine(), "Missing user subcommand.");
     }
 }

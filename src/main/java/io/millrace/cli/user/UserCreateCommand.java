@@ -13,7 +13,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** Creates a user who logs in with SCRAM, PLAIN or over HTTP. */
-@Command(name = "create", description = "Create a user; prints a new password.")
+@Command(name = "create", description = "Create a user and print its generated password.")
 final class UserCreateCommand implements Callable<Integer> {
     private final Console console;
 
@@ -38,8 +38,8 @@ final class UserCreateCommand implements Callable<Integer> {
         String password = source.password(console);
         try (UserAccounts users = UserAccounts.connect(client)) {
             if (users.all().containsKey(name)) {
-                throw CommandFailure.failed("There is a user " + name
-                        + " already. A new password comes with: millrace user password " + name);
+                throw CommandFailure.failed("User " + name
+                        + " already exists. To change the password, run: millrace user password " + name);
             }
             users.setPassword(name, password);
         }

@@ -33,8 +33,9 @@ final class UserDeleteCommand implements Callable<Integer> {
             console.note("Deleted user " + name + ".");
             int rules = users.rulesFor(name);
             if (rules > 0) {
-                console.note("Its access rules and roles (" + rules
-                        + ") stay for the next user of that name. See them with:" + " millrace acl list " + name);
+                console.note("The user's ACLs and role memberships (" + rules
+                        + ") were kept and will apply to a new user with the same name. List them with: millrace acl list "
+                        + name);
             }
         }
         return ExitCode.OK;

@@ -9,7 +9,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** Lists users, one name a line. */
-@Command(name = "list", description = "List the names of all users.")
+@Command(name = "list", description = "List users.")
 final class UserListCommand implements Callable<Integer> {
     private final Console console;
 

@@ -11,7 +11,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** Gives a user another password; who is connected with the old one has to log in again. */
-@Command(name = "password", description = "Give a user a new password and print it.")
+@Command(
+        name = "password",
+        description = "Change a user's password. By default, a new password is generated and printed.")
 final class UserPasswordCommand implements Callable<Integer> {
     private final Console console;
 

@@ -39,7 +39,7 @@ class StartPositionTest {
     void refusesAnOffsetThePartitionDoesNotHave() {
         assertThatThrownBy(() -> start(new StartPosition.At(9)))
                 .isInstanceOf(CommandFailure.class)
-                .hasMessageContaining("10 to 100");
+                .hasMessageContaining("start offset is 10 and the end offset is 100");
         assertThatThrownBy(() -> start(new StartPosition.At(101))).isInstanceOf(CommandFailure.class);
     }
 

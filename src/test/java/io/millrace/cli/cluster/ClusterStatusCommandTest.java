@@ -9,9 +9,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ClusterStatusCommandTest {
     @ParameterizedTest
     @CsvSource({
-        "2, '2 nodes survive the loss of 0, no more than 1 node would; 3 would survive that of 1'",
-        "4, '4 nodes survive the loss of 1, no more than 3 nodes would; 5 would survive that of 2'",
-        "6, '6 nodes survive the loss of 2, no more than 5 nodes would; 7 would survive that of 3'",
+        "2, '2 brokers tolerate the loss of 0, the same as 1 broker; 3 brokers would tolerate the loss of 1'",
+        "4, '4 brokers tolerate the loss of 1, the same as 3 brokers; 5 brokers would tolerate the loss of 2'",
+        "6, '6 brokers tolerate the loss of 2, the same as 5 brokers; 7 brokers would tolerate the loss of 3'",
     })
     void saysWhatAnEvenNumberOfNodesIsWorth(int voters, String advice) {
         assertThat(ClusterStatusCommand.advice(voters)).endsWith(advice);

@@ -81,8 +81,8 @@ class DumpLogCommandTest {
         int exitCode = run(directory.toString());
 
         assertThat(exitCode).isEqualTo(ExitCode.FAILED);
-        assertThat(captured.out()).contains("DAMAGED at position 0: the checksum");
-        assertThat(captured.err()).contains("1 fault");
+        assertThat(captured.out()).contains("CORRUPT at position 0: the stored CRC");
+        assertThat(captured.err()).contains("1 error");
     }
 
     @Test
@@ -91,14 +91,14 @@ class DumpLogCommandTest {
         Files.write(file, Arrays.copyOf(segment(), 128 << 10));
 
         assertThat(run(directory.toString())).isZero();
-        assertThat(captured.out()).contains("the others are prepared for more").doesNotContain("DAMAGED");
+        assertThat(captured.out()).contains("preallocated").doesNotContain("CORRUPT");
 
         byte[] flipped = Arrays.copyOf(segment(), 128 << 10);
         flipped[flipped.length - 1] = 1;
         Files.write(file, flipped);
 
         assertThat(run(directory.toString())).isEqualTo(ExitCode.FAILED);
-        assertThat(captured.out()).contains("zeros stand in front of other bytes");
+        assertThat(captured.out()).contains("zero bytes are followed by more data");
     }
 
     @Test
@@ -125,7 +125,7 @@ class DumpLogCommandTest {
 
         assertThat(exitCode).isZero();
         assertThat(captured.out())
-                .contains("  offset 105 position 4096\n  offset 109 position 8192\n  (16 empty bytes follow")
+                .contains("  offset 105 position 4096\n  offset 109 position 8192\n  (16 preallocated bytes follow")
                 .contains("  timestamp 1234 offset 109");
     }
 
@@ -138,7 +138,7 @@ class DumpLogCommandTest {
         int exitCode = run(directory.toString());
 
         assertThat(exitCode).isEqualTo(ExitCode.FAILED);
-        assertThat(captured.out()).contains("DAMAGED");
+        assertThat(captured.out()).contains("CORRUPT");
     }
 
     @Test

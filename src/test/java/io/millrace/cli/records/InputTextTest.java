@@ -62,7 +62,7 @@ class InputTextTest {
         assertThat(read(file, "--encoding", "windows-1252")).containsExactly("a", "Zo\u00eb");
         assertThat(console.err()).isEmpty();
         assertThat(read(file)).hasSize(2);
-        assertThat(console.err()).contains("Line 2 is not in UTF-8", "--encoding");
+        assertThat(console.err()).contains("Line 2 is not valid UTF-8", "--encoding");
     }
 
     @Test

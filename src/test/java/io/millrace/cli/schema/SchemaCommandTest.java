@@ -59,9 +59,9 @@ class SchemaCommandTest {
         Files.write(file, ("\uFEFF" + SCHEMA).getBytes(StandardCharsets.UTF_16LE));
 
         assertThat(run("", "register", "cli-value", file.toString())).isEqualTo(ExitCode.OK);
-        assertThat(console.out()).contains("Version 1 of cli-value has the id 1.");
+        assertThat(console.out()).contains("version 1 of cli-value", "ID 1");
         assertThat(run("\"string\"", "check", "cli-value", "-")).isEqualTo(ExitCode.FAILED);
-        assertThat(console.out()).contains("cannot be registered").contains("BACKWARD");
+        assertThat(console.out()).contains("incompatible").contains("BACKWARD");
         assertThat(run("", "check", "cli-value", file.toString())).isEqualTo(ExitCode.OK);
         assertThat(run("", "show", "cli-value", "--raw")).isEqualTo(ExitCode.OK);
         assertThat(console.out().strip()).isEqualTo("{\"type\":\"record\",\"name\":\"Order\",\"fields\":[]}");
@@ -69,7 +69,7 @@ class SchemaCommandTest {
         assertThat(console.out()).contains("cli-value").contains("AVRO");
 
         assertThat(run("no\n", "delete", "cli-value")).isEqualTo(ExitCode.FAILED);
-        assertThat(console.err()).contains("can still be read");
+        assertThat(console.err()).contains("soft-deleted");
         assertThat(failure).contains("Nothing was changed");
         assertThat(run("yes\n", "delete", "cli-value")).isEqualTo(ExitCode.OK);
         assertThat(run("", "show", "--id", "1")).as("records can still be read").isEqualTo(ExitCode.OK);
@@ -87,7 +87,7 @@ class SchemaCommandTest {
         assertThat(run("", "register", "licence-value", file.toString())).isEqualTo(ExitCode.OK);
         Files.write(file, text.getBytes(StandardCharsets.ISO_8859_1));
         assertThat(run("", "register", "licence-value", file.toString())).isEqualTo(ExitCode.USAGE);
-        assertThat(failure).contains("line 2 has a character that is not in UTF-8");
+        assertThat(failure).contains("line 2 is not valid UTF-8");
         Files.writeString(file, " \n");
         assertThat(run("", "register", "licence-value", file.toString())).isEqualTo(ExitCode.USAGE);
         assertThat(failure).endsWith("size.avsc is empty.");

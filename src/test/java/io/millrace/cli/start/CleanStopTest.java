@@ -41,7 +41,7 @@ class CleanStopTest {
         });
 
         assertThat(code).isEqualTo(ExitCode.FAILED);
-        assertThat(console.err()).contains("no space left").contains("The next start will check the logs' tails.");
+        assertThat(console.err()).contains("no space left").contains("Log recovery");
     }
 
     @Test
@@ -49,9 +49,7 @@ class CleanStopTest {
         int code = stop(Duration.ofMillis(20), disk::await);
 
         assertThat(code).isEqualTo(ExitCode.FAILED);
-        assertThat(console.err())
-                .contains("Still stopping the logs.")
-                .contains("gives up stopping cleanly: the logs did not end");
+        assertThat(console.err()).contains("Still stopping the logs.").contains("timed out while stopping the logs");
     }
 
     private int stop(Duration betweenReports, Closing closing) {

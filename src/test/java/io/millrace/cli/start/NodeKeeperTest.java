@@ -30,7 +30,7 @@ class NodeKeeperTest {
     @Test
     void stopsAndStartsANodeThatAsksForIt() throws InterruptedException {
         Thread process = runNode();
-        firstIsDone.complete("nobody takes it back");
+        firstIsDone.complete("membership was lost");
         Await.until(
                 "it runs again",
                 () -> console.out()
@@ -41,7 +41,7 @@ class NodeKeeperTest {
 
         assertThat(nodes.get(0).stops()).isEqualTo(1);
         assertThat(nodes.get(1).stops()).isZero();
-        assertThat(console.err()).contains("starts again by itself: nobody takes it back.");
+        assertThat(console.err()).contains("restarting automatically: membership was lost.");
         assertThat(keeper.end()).contains(ExitCode.OK);
         assertThat(nodes.get(1).stops()).isEqualTo(1);
         end(process);

@@ -29,7 +29,7 @@ class StartCommandTest {
 
         assertThatThrownBy(command::request)
                 .isInstanceOf(CommandFailure.class)
-                .hasMessageContaining("--node-id and --set node.id");
+                .hasMessageContaining("--node-id is shorthand for --set node.id");
     }
 
     private static RunningNode node() {

@@ -1,0 +1,55 @@
+package io.millrace.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.millrace.cli.terminal.CapturedConsole;
+import io.millrace.common.SystemClock;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+
+/** Commands and options that were renamed still accept their former names. */
+class CommandAliasesTest {
+    @ParameterizedTest
+    @CsvSource({
+        "broker drain 3, millrace broker drain",
+        "node drain 3, millrace broker drain",
+        "topic storage orders, millrace topic storage",
+        "topic store orders, millrace topic storage"
+    })
+    void resolvesBothNamesToTheSameCommand(String line, String command) {
+        assertThat(parse(line).qualifiedName()).isEqualTo(command);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "dev-cluster, --brokers, 3",
+        "dev-cluster --brokers 5, --brokers, 5",
+        "dev-cluster --nodes 5, --brokers, 5",
+        "group dead-letter g t:0 1, --no-advance, false",
+        "group dead-letter g t:0 1 --no-advance, --no-advance, true",
+        "group dead-letter g t:0 1 --stay, --no-advance, true",
+        "dead-letter redrive dlq.g --all --force, --force, true",
+        "dead-letter redrive dlq.g --all --again, --force, true"
+    })
+    void setsTheSameOptionUnderBothNames(String line, String option, String expected) {
+        Object value = parse(line).findOption(option).getValue();
+
+        assertThat(value).hasToString(expected);
+    }
+
+    private static CommandSpec parse(String line) {
+        String[] arguments = line.split(" ");
+        CommandRunner runner = new CommandRunner(
+                new CapturedConsole("").console(),
+                request -> {
+                    throw new AssertionError("parsing must not start a broker");
+                },
+                SystemClock.INSTANCE);
+        List<CommandLine> commands =
+                runner.commandLine(arguments).parseArgs(arguments).asCommandLineList();
+        return commands.get(commands.size() - 1).getCommandSpec();
+    }
+}
