@@ -95,14 +95,14 @@ public final class CoordinatorHeap {
     /** Many responses have no field for a message, so it is also logged, at a limited rate. */
     Refusal reject(Refusal.Reason reason, String action) {
         double factor = failoverFactor;
-        String message =
-                account.reject(action) + " The last " + reservedPercent + "% of the limit are for existing clients."
-                        + (factor > 1
-                                ? String.format(
-                                        Locale.ROOT,
-                                        " The state counts %.1f times, because this broker must be able to take over from others.",
-                                        factor)
-                                : "");
+        String message = account.reject(action) + " The last " + reservedPercent
+                + "% of the limit is reserved for existing clients."
+                + (factor > 1
+                        ? String.format(
+                                Locale.ROOT,
+                                " Usage is multiplied by %.1f to reserve capacity for a failover from other brokers.",
+                                factor)
+                        : "");
         long nowMs = clock.monotonicMs();
         long lastMs = loggedMs.get();
         if (nowMs - lastMs >= LOG_INTERVAL_MS && loggedMs.compareAndSet(lastMs, nowMs)) {

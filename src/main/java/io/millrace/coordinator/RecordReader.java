@@ -35,7 +35,8 @@ public final class RecordReader {
      */
     public RecordReader checkVersion(int version, int newest) {
         if (version < 0 || version > newest) {
-            throw new IllegalArgumentException("version " + version + " is not known, only up to " + newest);
+            throw new IllegalArgumentException(
+                    "unsupported version " + version + " (the highest supported version is " + newest + ")");
         }
         return this;
     }
@@ -62,7 +63,7 @@ public final class RecordReader {
 
     public String readString() {
         return readOptionalString().orElseGet(() -> {
-            throw malformed("a string that must be there is null");
+            throw malformed("a non-nullable string is null");
         });
     }
 
@@ -141,7 +142,7 @@ public final class RecordReader {
                 return value;
             }
         }
-        throw malformed("a length does not end");
+        throw malformed("a varint length is not terminated");
     }
 
     private ByteBuffer take(int count) {
@@ -151,7 +152,8 @@ public final class RecordReader {
 
     private int checked(int count) {
         if (count < 0 || count > bytes.remaining()) {
-            throw malformed(count + " bytes or elements are announced and " + bytes.remaining() + " bytes are left");
+            throw malformed("the declared length is " + count + " bytes or elements, but only " + bytes.remaining()
+                    + " bytes remain");
         }
         return count;
     }

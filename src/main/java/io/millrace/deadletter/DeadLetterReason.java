@@ -9,7 +9,7 @@ public enum DeadLetterReason {
     DELIVERY_LIMIT("delivery-limit", "Offset delivery count exceeded the threshold."),
 
     /** Somebody gave it up for a group that commits positions. */
-    NACK("nack", "Record given up by request.");
+    NACK("nack", "Record sent to the DLQ on request.");
 
     private final String label;
     private final String message;

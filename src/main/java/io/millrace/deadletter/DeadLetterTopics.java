@@ -34,20 +34,19 @@ public final class DeadLetterTopics {
     public Future<Outcome<TopicRegistration>> find(String groupId, DeadLetterConfig config) {
         String name = config.topic();
         if (!config.wanted()) {
-            return refused("Group " + groupId + " has no dead-letter topic: set errors.deadletterqueue.topic.name.");
+            return refused("Group " + groupId + " has no DLQ topic. Set errors.deadletterqueue.topic.name.");
         }
         if (!name.startsWith(config.namePrefix())) {
-            return refused(
-                    "The dead-letter topic " + name + " of group " + groupId + " must have a name that begins with "
-                            + config.namePrefix() + " (errors.deadletterqueue.topic.name.prefix).");
+            return refused("The name of DLQ topic " + name + " of group " + groupId + " must start with "
+                    + config.namePrefix() + " (errors.deadletterqueue.topic.name.prefix).");
         }
         Optional<TopicRegistration> known = cluster.image().topic(name);
         if (known.isPresent()) {
             return Future.succeededFuture(admit(known.get()));
         }
         if (!config.createsTopics()) {
-            return refused("The dead-letter topic " + name + " of group " + groupId
-                    + " is not there. Create it: millrace topic create " + name + " -c " + ENABLE + "=true");
+            return refused("DLQ topic " + name + " of group " + groupId
+                    + " does not exist. Create it with: millrace topic create " + name + " -c " + ENABLE + "=true");
         }
         CreateTopic creation = new CreateTopic(
                 name, CreateTopic.DEFAULT, CreateTopic.DEFAULT, Map.of(), List.of(ConfigOperation.set(ENABLE, "true")));
@@ -59,7 +58,7 @@ public final class DeadLetterTopics {
                 ? Outcome.done(topic)
                 : Outcome.refused(
                         Reason.TOPIC_NOT_ALLOWED,
-                        "Topic " + topic.name() + " takes no dead letters. Allow it: millrace topic alter "
+                        "Topic " + topic.name() + " is not enabled as a DLQ. Enable it with: millrace topic alter "
                                 + topic.name() + " -c " + ENABLE + "=true");
     }
 

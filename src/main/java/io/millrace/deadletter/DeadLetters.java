@@ -67,7 +67,7 @@ public final class DeadLetters {
             fill(letters, batches, which);
         } catch (CorruptRecordException corrupt) {
             return Future.succeededFuture(Outcome.refused(
-                    Reason.CORRUPT_MESSAGE, obituary.source() + " cannot be read: " + corrupt.getMessage()));
+                    Reason.CORRUPT_MESSAGE, "Failed to read " + obituary.source() + ": " + corrupt.getMessage()));
         }
         int partition = obituary.source().partition() % topic.partitions().size();
         List<AppendCommand> commands = letters.end().stream()

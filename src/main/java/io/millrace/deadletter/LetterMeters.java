@@ -35,15 +35,15 @@ public final class LetterMeters implements FigureSource {
     public void addTo(Exposition out) {
         out.counter(
                 "kafka_server_sharegroupmetrics_deadletterqueuerecordcount_total",
-                "Dead letters that this node has written for a group");
+                "DLQ records written by this broker, by group");
         groups.forEach((group, meter) -> out.sample(meter.letters.sum(), "group", group));
         out.counter(
                 "kafka_server_sharegroupmetrics_deadletterqueuetotalproducerequests_total",
-                "Appends of dead letters for a group, those that failed included");
+                "DLQ produce requests, including failed requests, by group");
         groups.forEach((group, meter) -> out.sample(meter.requests.sum(), "group", group));
         out.counter(
                 "kafka_server_sharegroupmetrics_deadletterqueuefailedproducerequests_total",
-                "Appends of dead letters for a group that failed; they are tried again");
+                "Failed DLQ produce requests, by group. Failed requests are retried");
         groups.forEach((group, meter) -> out.sample(meter.failed.sum(), "group", group));
     }
 }

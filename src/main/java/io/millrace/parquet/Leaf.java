@@ -56,7 +56,7 @@ public final class Leaf {
                     values.write((int) (value >> Math.min(shift, Long.SIZE - 1)));
                 }
             }
-            default -> throw new IllegalStateException("a number for " + path);
+            default -> throw new IllegalStateException("unexpected numeric value for " + path);
         }
         group.grow(storage.width());
     }

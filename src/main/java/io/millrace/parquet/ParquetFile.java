@@ -59,7 +59,7 @@ public final class ParquetFile implements AutoCloseable {
     public Leaf leaf(int columnId) {
         Leaf leaf = leaves.get(columnId);
         if (leaf == null) {
-            throw new IllegalArgumentException("column " + columnId + " of " + name + " holds no values");
+            throw new IllegalArgumentException("column " + columnId + " of " + name + " is not a leaf column");
         }
         return leaf;
     }

@@ -63,8 +63,8 @@ final class Bucket {
     }
 
     static IOException corrupt(String key, String reason) {
-        return new IOException("Object " + key + " cannot be used: " + reason
-                + ". Put it back as it was, or delete it and restore the rest with --allow-missing.");
+        return new IOException("Object " + key + " is unreadable: " + reason
+                + ". Restore the original object, or delete it and restore the remaining data with --allow-missing.");
     }
 
     /** The last name that ends as wanted in each folder below one. */

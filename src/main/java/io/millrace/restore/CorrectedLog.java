@@ -49,7 +49,7 @@ final class CorrectedLog {
                 }
             } catch (CorruptRecordException damaged) {
                 throw new IOException(
-                        "The records of " + topic + " at offset " + batch.baseOffset() + " cannot be read: "
+                        "Failed to read the records of " + topic + " at offset " + batch.baseOffset() + ": "
                                 + damaged.getMessage(),
                         damaged);
             }

@@ -111,7 +111,7 @@ final class NodeBundles {
         try {
             BackupBundle content = BackupBundle.of(bucket.read(key(bundle)));
             if (content.sequence() != bundle.sequence()) {
-                throw Bucket.corrupt(key(bundle), "it has the content of another bundle");
+                throw Bucket.corrupt(key(bundle), "it contains a different bundle");
             }
             return content;
         } catch (UnreadableObjectException corrupt) {

@@ -56,13 +56,13 @@ final class RestorePlanner {
     String summary() throws IOException {
         Optional<Listed> copy = bucket.last(bucket.names().metadata());
         if (copy.isEmpty()) {
-            return "without metadata";
+            return "no metadata backup";
         }
         List<String> topics = MetadataCopy.of(bucket.read(copy.get().key())).image().topicsByName().keySet().stream()
                 .filter(name -> !InternalTopics.contains(name))
                 .sorted()
                 .toList();
-        return "copied at " + copy.get().modified() + ", "
+        return "backed up at " + copy.get().modified() + ", "
                 + (topics.isEmpty()
                         ? "no topics"
                         : "with " + String.join(", ", topics.subList(0, Math.min(NAMED, topics.size())))
@@ -72,13 +72,12 @@ final class RestorePlanner {
     Restore plan(int nodeId, StoredBackups backups) throws IOException {
         String clusterId = bucket.names().clusterId();
         Listed copy = bucket.last(bucket.names().metadata())
-                .orElseThrow(() -> new IOException("The store has no metadata of cluster " + clusterId
-                        + ": it was never copied there (remote.backup.interval.ms)."));
+                .orElseThrow(() -> new IOException("The bucket has no metadata backup for cluster " + clusterId
+                        + ". The metadata was never backed up (remote.backup.interval.ms)."));
         ClusterState found = MetadataCopy.of(bucket.read(copy.key()));
         if (!found.image().brokers().containsKey(nodeId)) {
-            throw new IOException("Cluster " + clusterId + " has no node " + nodeId + ", only "
-                    + found.image().brokers().keySet().stream().sorted().toList()
-                    + ": say with node.id which one this is to be.");
+            throw new IOException("Cluster " + clusterId + " has no broker " + nodeId + ". Set node.id to one of "
+                    + found.image().brokers().keySet().stream().sorted().toList() + ".");
         }
         Map<String, String> lists = bucket.newest(bucket.names().tiers(), ".manifest");
         List<String> missing = new ArrayList<>();
@@ -108,7 +107,8 @@ final class RestorePlanner {
                 Optional<Backup> backup = backups.newest(key, mark.isPresent() ? unused -> {} : losses);
                 if (mark.isEmpty() && backup.isEmpty() && isBackedUp(found.image(), topic)) {
                     losses.accept(
-                            "all offsets: there is no backup (a partition has none for its first remote.backup.interval.ms)");
+                            "all offsets: no backup exists (a new partition has no backup until remote.backup.interval.ms"
+                                    + " has passed)");
                 }
                 // Leader epochs continue above every one that has left something in the bucket.
                 int lastEpoch = Math.max(
@@ -141,10 +141,11 @@ final class RestorePlanner {
         String clusterId = bucket.names().clusterId();
         Optional<Duration> youngest = bucket.youngest(bucket.names().processes());
         if (youngest.isPresent() && youngest.get().compareTo(SILENT) < 0) {
-            throw new IOException("A node of cluster " + clusterId + " was at work in the store "
+            throw new IOException("A broker of cluster " + clusterId + " used the bucket "
                     + Math.max(0, youngest.get().toSeconds())
-                    + " s ago. A restore is for a cluster that is gone: stop all its nodes, and wait for three minutes if they were killed."
-                    + " A new node of one that runs needs no restore, it copies everything from the others.");
+                    + " s ago. A running cluster cannot be restored. Stop all of its brokers, and wait three"
+                    + " minutes if they were killed. A new broker in a running cluster needs no restore, because it"
+                    + " replicates its data from the other brokers.");
         }
     }
 

@@ -114,7 +114,7 @@ final class StoredBackups {
         for (Piece piece : backup.pieces()) {
             byte[] batches = bucket.read(key(backup, piece));
             if (batches.length != piece.sizeBytes() || !ObjectSums.holds(piece.crc(), batches, batches.length)) {
-                throw Bucket.corrupt(key(backup, piece), "its checksum does not match: it was changed or damaged");
+                throw Bucket.corrupt(key(backup, piece), "checksum mismatch (the object was modified or is corrupt)");
             }
             log.append(piece.baseOffset(), batches);
         }

@@ -64,7 +64,7 @@ public final class StoredCluster implements AutoCloseable {
     private String onlyOne() throws IOException {
         List<String> clusters = Bucket.clusters(store, config.prefix());
         if (clusters.isEmpty()) {
-            throw new IOException("There is nothing of any cluster in " + address()
+            throw new IOException("No cluster data found in " + address()
                     + (config.prefix().isEmpty() ? "" : " under " + config.prefix())
                     + ". Check remote.store.bucket and remote.store.prefix.");
         }
@@ -73,9 +73,9 @@ public final class StoredCluster implements AutoCloseable {
             for (String id : clusters) {
                 told.add(id + " (" + new RestorePlanner(bucket(id)).summary() + ")");
             }
-            throw new IOException("There are several clusters in " + address() + ": say with --cluster-id which of "
-                    + String.join(", ", told)
-                    + " it is. One without metadata may be a folder that remote.store.prefix has to name.");
+            throw new IOException("Found several clusters in " + address() + ": " + String.join(", ", told)
+                    + ". Select one with --cluster-id. An entry with no metadata backup may be a folder that"
+                    + " belongs in remote.store.prefix.");
         }
         return clusters.get(0);
     }
@@ -101,13 +101,13 @@ public final class StoredCluster implements AutoCloseable {
             RestoredLog log = logs.get(key(plan));
             if (log != null) {
                 log.finish(CorrectedLog.of(plan, restore))
-                        .ifPresent(
-                                defect -> defects.add(plan.partition() + " failed the verification: " + defect + "."));
+                        .ifPresent(defect -> defects.add(plan.partition() + " failed verification: " + defect + "."));
             }
         }
         if (!defects.isEmpty() && !allowDefects) {
-            throw new IOException(defects.get(0) + " The restore is not finished. To keep such logs (" + defects.size()
-                    + " in all), run it again with --allow-missing.");
+            throw new IOException(
+                    defects.get(0) + " The restore is incomplete. To keep the logs that failed verification ("
+                            + defects.size() + " in total), run it again with --allow-missing.");
         }
         MetadataCopy.begin(logDirs.get(0), restore.state());
         directories.finish(restore.state().image().clusterId(), restore.nodeId());

@@ -17,7 +17,7 @@ public final class ColumnBudget {
     public void take() throws MisfitException {
         if (++count > MAX_COLUMNS) {
             throw new MisfitException(
-                    "it describes more than " + MAX_COLUMNS + " columns, the most that a table can have");
+                    "the schema has more than " + MAX_COLUMNS + " columns, which is the maximum for a table");
         }
     }
 }

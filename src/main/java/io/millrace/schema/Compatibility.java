@@ -33,17 +33,18 @@ public final class Compatibility {
         String version = "version " + earlier.version();
         if (candidate.type() != earlier.schema().type()) {
             return List.of("The new schema is " + candidate.type() + ", but " + version + " is "
-                    + earlier.schema().type() + "; a subject cannot change its type unless its compatibility is NONE.");
+                    + earlier.schema().type()
+                    + ". The schema type of a subject can change only if its compatibility level is NONE.");
         }
         List<String> problems = new ArrayList<>();
         if (level.backward()) {
             for (String problem : candidate.problemsReading(earlier.schema())) {
-                problems.add("The new schema cannot read what was written with " + version + ": " + problem);
+                problems.add("The new schema cannot read data written with " + version + ": " + problem);
             }
         }
         if (level.forward()) {
             for (String problem : earlier.schema().problemsReading(candidate)) {
-                problems.add(capitalized(version) + " cannot read what is written with the new schema: " + problem);
+                problems.add(capitalized(version) + " cannot read data written with the new schema: " + problem);
             }
         }
         return List.copyOf(problems);

@@ -46,7 +46,7 @@ public final class JsonText {
         @Override
         public void write(char[] from, int offset, int length) throws IOException {
             if (text.length() + length > MAX_CHARS) {
-                throw new IOException("as JSON it has more than " + MAX_CHARS + " characters");
+                throw new IOException("the JSON representation exceeds " + MAX_CHARS + " characters");
             }
             text.append(from, offset, length);
         }

@@ -52,7 +52,7 @@ public final class JsonTrees {
         try {
             JsonNode tree = mapper.readTree(json);
             if (tree.isMissingNode()) {
-                throw new MisfitException("there is no JSON, only an empty text");
+                throw new MisfitException("expected JSON, but the input is empty");
             }
             return tree;
         } catch (JsonProcessingException invalid) {
@@ -60,18 +60,18 @@ public final class JsonTrees {
                     ? ""
                     : "line " + invalid.getLocation().getLineNr() + ", column "
                             + invalid.getLocation().getColumnNr() + ": ";
-            throw new MisfitException("not JSON, " + where + JsonWords.plain(invalid.getOriginalMessage()));
+            throw new MisfitException("invalid JSON, " + where + JsonWords.plain(invalid.getOriginalMessage()));
         }
     }
 
     /** What a person would call this value: text, a number, an object and so on. */
     public static String kind(JsonNode value) {
         return switch (value.getNodeType()) {
-            case STRING -> "the text \"" + shortened(value.textValue()) + "\"";
+            case STRING -> "the string \"" + shortened(value.textValue()) + "\"";
             case NUMBER -> "the number " + shortened(value.toString());
             case BOOLEAN -> value.toString();
             case NULL, MISSING -> "null";
-            case ARRAY -> "a list";
+            case ARRAY -> "an array";
             default -> "an object";
         };
     }

@@ -15,7 +15,8 @@ public final class MisfitException extends Exception {
     /** For a moment that columns have no number for. */
     public static MisfitException ofMoment() {
         return new MisfitException(
-                "a moment is more than 292,000 years from 1970, and a table counts microseconds in 64 bits");
+                "the timestamp is more than 292,000 years from 1970, which is out of range for a 64-bit"
+                        + " microsecond column");
     }
 
     private MisfitException(String problem, String path) {

@@ -30,24 +30,24 @@ public final class ReferencedSchemas {
     private void collect(SchemaText schema) throws MisfitException {
         for (SchemaReference reference : schema.references()) {
             if (path.stream().anyMatch(open -> isSame(open, reference))) {
-                throw new MisfitException("the references go in a circle: " + where(reference)
-                        + " refers to itself through " + path.size() + (path.size() == 1 ? " schema" : " schemas"));
+                throw new MisfitException("circular reference: " + where(reference) + " references itself through "
+                        + path.size() + (path.size() == 1 ? " schema" : " schemas"));
             }
             if (found.containsKey(reference.name())) {
                 continue;
             }
             SchemaText text = lookup.find(reference)
-                    .orElseThrow(() -> new MisfitException("there is no " + where(reference) + ", which "
-                            + reference.name() + " refers to; register it first"));
+                    .orElseThrow(() -> new MisfitException(
+                            where(reference) + " not found for reference " + reference.name() + ". Register it first"));
             if (text.type() != schema.type()) {
                 throw new MisfitException(where(reference) + " is " + text.type()
-                        + ", and only schemas of one type can refer" + " to each other");
+                        + ", but a schema can only reference schemas of the same type");
             }
             path.addLast(reference);
             chars += text.text().length();
             if (path.size() > MAX_DEPTH || found.size() >= MAX_SCHEMAS || chars > MAX_CHARS) {
-                throw new MisfitException("the references lead to too much: " + MAX_SCHEMAS + " schemas, " + MAX_CHARS
-                        + " characters and " + MAX_DEPTH + " steps in a row are the most");
+                throw new MisfitException("the references exceed the limit of " + MAX_SCHEMAS + " schemas, " + MAX_CHARS
+                        + " characters or " + MAX_DEPTH + " levels of nesting");
             }
             collect(text);
             path.removeLast();

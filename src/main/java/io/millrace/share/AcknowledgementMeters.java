@@ -29,7 +29,7 @@ public final class AcknowledgementMeters implements FigureSource {
     public void addTo(Exposition out) {
         out.counter(
                 "kafka_server_sharegroupmetrics_recordacknowledgements_total",
-                "Records that share consumers have acknowledged, by what they said");
+                "Records acknowledged by share consumers, by acknowledgement type");
         records.forEach((verdict, count) -> out.sample(count.sum(), "ackType", nameOf(verdict)));
     }
 

@@ -68,11 +68,11 @@ final class GroupLetters {
                 .raise(
                         Kind.DEAD_LETTER_FLOOD,
                         groupId,
-                        "Group " + groupId + " gives up more than "
+                        "Group " + groupId + " is sending more than "
                                 + Amounts.count(config.maxLettersPerMinute(), "record")
-                                + " a minute (share.deadletter.max.per.minute): something that its consumers need may be"
-                                + " down. Further ones rest for " + Amounts.duration(config.backoffMaxMs())
-                                + " and get another chance.");
+                                + " per minute to the DLQ (share.deadletter.max.per.minute). A downstream dependency of its"
+                                + " consumers may be down. Further records back off for "
+                                + Amounts.duration(config.backoffMaxMs()) + " and are then redelivered.");
         if (!flooded) {
             flooded = true;
             lookAgain();

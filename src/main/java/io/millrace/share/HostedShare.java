@@ -201,7 +201,8 @@ final class HostedShare {
                 .givenUp()
                 .filter(run -> run.first() < offset)
                 .ifPresent(run -> log.warn(
-                        "{}-{} begins at offset {} now: records from {} on are gone before their dead letters could be written",
+                        "The log start offset of {}-{} is now {}. Records from offset {} were deleted before they"
+                                + " could be written to the DLQ",
                         topic,
                         place.partition(),
                         offset,
@@ -237,7 +238,7 @@ final class HostedShare {
                     place,
                     new Refusal(
                             Reason.STORAGE_ERROR,
-                            topic + "-" + place.partition() + " could not be read at offset " + offset + ": "
+                            "Failed to read " + topic + "-" + place.partition() + " at offset " + offset + ": "
                                     + unreadable.getMessage())));
         }
     }
@@ -267,7 +268,7 @@ final class HostedShare {
         Optional<Refusal> refusal = mayNot
                 ? Optional.of(new Refusal(
                         Reason.INVALID_RECORD_STATE,
-                        "Nobody may keep records longer in this group (share.renew.acknowledge.enable)."))
+                        "Renewing acquisition locks is disabled for this group (share.renew.acknowledge.enable)."))
                 : partition.acknowledge(memberId, said, nowMs());
         if (refusal.isPresent()) {
             return Future.succeededFuture(refusal);

@@ -37,7 +37,7 @@ interface ReadRight {
                             access.allows(Operation.DESCRIBE, ResourceKind.TOPIC, topic)
                                     ? new Refusal(
                                             Reason.TOPIC_NOT_ALLOWED,
-                                            caller.principal() + " may not READ topic " + topic + ".")
+                                            caller.principal() + " is not authorized to READ topic " + topic + ".")
                                     : place.unknown());
                 });
     }

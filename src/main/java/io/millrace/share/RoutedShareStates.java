@@ -54,7 +54,7 @@ public final class RoutedShareStates implements ShareStateStore {
                         .map(shard -> shard.submit(command))
                         .orElseGet(() -> Future.succeededFuture(Outcome.refused(
                                 Reason.NOT_COORDINATOR,
-                                "This node does not keep the state of " + command.key() + "."))));
+                                "This broker is not the share coordinator for " + command.key() + "."))));
     }
 
     private static int partition(TopicRegistration topic, ShareCommand command) {

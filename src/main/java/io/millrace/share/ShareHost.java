@@ -204,7 +204,7 @@ final class ShareHost {
                     })
                     .orElseGet(() -> Future.succeededFuture(Optional.of(new Refusal(
                             Reason.INVALID_RECORD_STATE,
-                            "This node has just taken the partition over: its records belong to nobody."))))
+                            "This broker has just become the partition leader, so no records are acquired."))))
                     .onSuccess(refusal -> answers.put(place, refusal)));
         });
         wake(); // What was released is for others.

@@ -110,7 +110,7 @@ final class ShareLetters {
         try (RecordSlice records = fetched.records()) {
             if (records.sizeBytes() == 0 && run.first() < fetched.highWatermark()) {
                 return Future.succeededFuture(Outcome.refused(
-                        Reason.OFFSET_NOT_AVAILABLE, "they are in the object store and have not come from there"));
+                        Reason.OFFSET_NOT_AVAILABLE, "the records have not been fetched from remote storage yet"));
             }
             long through = ReadBatches.of(records, run.first(), List.of()).stream()
                     .mapToLong(placed -> placed.batch().last())
@@ -128,7 +128,7 @@ final class ShareLetters {
         } catch (IOException unreadable) {
             return Future.succeededFuture(Outcome.refused(
                     Reason.STORAGE_ERROR,
-                    share.source() + " could not be read at offset " + run.first() + ": " + unreadable.getMessage()));
+                    "Failed to read " + share.source() + " at offset " + run.first() + ": " + unreadable.getMessage()));
         }
     }
 
@@ -164,8 +164,9 @@ final class ShareLetters {
         host.letters()
                 .stuck(
                         share.place(),
-                        "Records that group " + host.groupId() + " gives up wait for their dead letters, from offset "
-                                + run.first() + " of " + share.source() + " on: " + refusal.message());
+                        "Records of group " + host.groupId()
+                                + " are waiting to be written to the DLQ, starting at offset " + run.first() + " of "
+                                + share.source() + ": " + refusal.message());
         goOnIn(pauseMs);
         pauseMs = Math.min(2 * pauseMs, LONGEST_PAUSE_MS);
     }

@@ -154,7 +154,7 @@ public final class ShareOffsets {
         return there
                 ? Optional.empty()
                 : Optional.of(
-                        new Refusal(Reason.UNKNOWN_TOPIC_OR_PARTITION, "There is no partition " + partition + "."));
+                        new Refusal(Reason.UNKNOWN_TOPIC_OR_PARTITION, "Partition " + partition + " does not exist."));
     }
 
     private Future<Optional<Refusal>> move(ShareKey key, long offset) {

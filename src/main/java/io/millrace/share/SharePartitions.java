@@ -76,7 +76,7 @@ final class SharePartitions {
                 || place.partition() >= topic.get().partitions().size()) {
             return Outcome.refused(
                     Reason.UNKNOWN_TOPIC_OR_PARTITION,
-                    topic.get().name() + " has no partition " + place.partition() + ".");
+                    "Topic " + topic.get().name() + " has no partition " + place.partition() + ".");
         }
         PartitionRegistration registration = topic.get().partitions().get(place.partition());
         if (registration.leader() != services.nodeId()) {
@@ -84,13 +84,17 @@ final class SharePartitions {
                     place,
                     new Refusal(
                             Reason.NOT_LEADER,
-                            "This node does not lead " + topic.get().name() + "-" + place.partition() + "."));
+                            "This broker is not the leader of " + topic.get().name() + "-" + place.partition() + "."));
             return Outcome.refused(
-                    Reason.NOT_LEADER, topic.get().name() + "-" + place.partition() + " is led elsewhere.");
+                    Reason.NOT_LEADER,
+                    "This broker is not the leader of " + topic.get().name() + "-" + place.partition() + ".");
         }
         Slot slot = slots.get(place);
         if (slot == null || slot.leaderEpoch != registration.leaderEpoch()) {
-            drop(place, new Refusal(Reason.NOT_LEADER, "This node leads the partition anew: ask again."));
+            drop(
+                    place,
+                    new Refusal(
+                            Reason.NOT_LEADER, "The leader epoch of the partition has changed. Retry the request."));
             slot = load(place, topic.get().name(), registration);
         }
         return Outcome.done(Optional.ofNullable(slot.share));
@@ -113,8 +117,8 @@ final class SharePartitions {
         if (services.clock().monotonicMs() > deadlineMs) {
             return Future.succeededFuture(Outcome.refused(
                     Reason.GROUP_ID_NOT_FOUND,
-                    "Group " + host.groupId() + " does not share partition " + place.partition()
-                            + " of the topic (any more)."));
+                    "Share group " + host.groupId() + " has no state for partition " + place.partition()
+                            + " of the topic. The state is not initialized or was deleted."));
         }
         return services.vertx()
                 .timer(LOOK_FOR_LOAD_MS, TimeUnit.MILLISECONDS)
@@ -126,7 +130,7 @@ final class SharePartitions {
         slots.put(place, slot);
         new ShareLoad(host, place, topic, registration, lost -> {
                     log.warn(
-                            "{}-{} in share group {} is read again: {}",
+                            "Reloading the state of {}-{} for share group {}: {}",
                             topic,
                             place.partition(),
                             host.groupId(),
@@ -143,7 +147,7 @@ final class SharePartitions {
                     } else {
                         Refusal refusal = ((Outcome.Refused<HostedShare>) loaded).refusal();
                         log.warn(
-                                "{}-{} cannot be shared by group {}: {}",
+                                "Failed to load {}-{} for share group {}: {}",
                                 topic,
                                 place.partition(),
                                 host.groupId(),
@@ -153,7 +157,12 @@ final class SharePartitions {
                     host.wake();
                 })
                 .onFailure(broken -> {
-                    log.error("{}-{} cannot be shared by group {}", topic, place.partition(), host.groupId(), broken);
+                    log.error(
+                            "Failed to load {}-{} for share group {}",
+                            topic,
+                            place.partition(),
+                            host.groupId(),
+                            broken);
                     retryLater(place, slot);
                 });
         return slot;

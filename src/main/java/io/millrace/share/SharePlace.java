@@ -8,6 +8,6 @@ import io.millrace.common.TopicId;
 public record SharePlace(TopicId topicId, int partition) {
     /** That there is no such topic. */
     Refusal unknown() {
-        return new Refusal(Reason.UNKNOWN_TOPIC_ID, "There is no topic with the id " + topicId + ".");
+        return new Refusal(Reason.UNKNOWN_TOPIC_ID, "Topic ID " + topicId + " does not exist.");
     }
 }

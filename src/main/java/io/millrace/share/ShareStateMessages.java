@@ -98,7 +98,7 @@ final class ShareStateMessages {
                 case WRITE ->
                     new ShareCommand.Write(key, in.readInt(), in.readInt(), in.readLong(), in.readLong(), readRuns(in));
                 case DELETE -> new ShareCommand.Delete(key);
-                default -> throw new IOException("a question of kind " + kind + " about a share group");
+                default -> throw new IOException("unknown share state request type " + kind);
             };
         }
     }

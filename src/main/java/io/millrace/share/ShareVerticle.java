@@ -38,7 +38,7 @@ final class ShareVerticle extends VerticleBase {
 
     @Override
     public Future<?> stop() {
-        Refusal stopping = new Refusal(Reason.SHUTTING_DOWN, "This node is stopping: ask the next leader.");
+        Refusal stopping = new Refusal(Reason.SHUTTING_DOWN, "This broker is shutting down. Retry on the new leader.");
         hosts.values().forEach(host -> host.stop(stopping));
         hosts.clear();
         return Future.succeededFuture();
@@ -135,11 +135,14 @@ final class ShareVerticle extends VerticleBase {
         if (request.sessionEpoch() == ShareRequest.INITIAL) {
             return mayOpen
                     ? open(host, request, who)
-                    : refusal(Reason.INVALID_SHARE_SESSION_EPOCH, "Acknowledgements begin no session, " + who + ".");
+                    : refusal(
+                            Reason.INVALID_SHARE_SESSION_EPOCH,
+                            "A ShareAcknowledge request cannot open a share session (" + who + ").");
         }
         Optional<ShareSession> session = host.session(request.memberId());
         if (session.isEmpty()) {
-            return refusal(Reason.SHARE_SESSION_NOT_FOUND, "There is no session of " + who + ": begin one.");
+            return refusal(
+                    Reason.SHARE_SESSION_NOT_FOUND, "No share session found for " + who + ". Open a new session.");
         }
         if (request.sessionEpoch() != ShareRequest.FINAL) {
             Optional<Refusal> full = host.admit(request);
@@ -149,7 +152,8 @@ final class ShareVerticle extends VerticleBase {
             if (!session.get().claim(request.sessionEpoch())) {
                 return refusal(
                         Reason.INVALID_SHARE_SESSION_EPOCH,
-                        "The session of " + who + " is not in epoch " + request.sessionEpoch() + ": begin a new one.");
+                        "Share session epoch " + request.sessionEpoch() + " is invalid for " + who
+                                + ". Open a new session.");
             }
             session.get().update(request);
         }
@@ -158,7 +162,9 @@ final class ShareVerticle extends VerticleBase {
 
     private Optional<Refusal> open(ShareHost host, ShareRequest request, String who) {
         if (!request.acknowledgements().isEmpty()) {
-            return refusal(Reason.INVALID_REQUEST, "A session begins without acknowledgements, " + who + ".");
+            return refusal(
+                    Reason.INVALID_REQUEST,
+                    "A request that opens a share session cannot contain acknowledgements (" + who + ").");
         }
         Optional<Refusal> full = host.admit(request);
         if (full.isPresent()) {
@@ -169,7 +175,8 @@ final class ShareVerticle extends VerticleBase {
                 sessions.decrementAndGet();
                 return refusal(
                         Reason.SHARE_SESSION_LIMIT_REACHED,
-                        "This node has " + maxSessions + " share sessions (group.share.max.share.sessions).");
+                        "This broker has reached its limit of " + maxSessions
+                                + " share sessions (group.share.max.share.sessions).");
             }
         }
         ShareSession session = new ShareSession(request.connection());

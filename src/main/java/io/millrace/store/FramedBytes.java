@@ -43,7 +43,7 @@ final class FramedBytes {
             content.write(out);
             out.writeInt(ObjectSums.of(bytes.toByteArray(), bytes.size()));
         } catch (IOException impossible) {
-            throw new UncheckedIOException("memory takes every write", impossible);
+            throw new UncheckedIOException("failed to write to a byte array", impossible);
         }
         return bytes.toByteArray();
     }
@@ -51,19 +51,19 @@ final class FramedBytes {
     static <T> T read(String magic, int version, byte[] bytes, Reader<T> content) throws UnreadableObjectException {
         int end = bytes.length - CRC_BYTES;
         if (end < HEAD_BYTES || !new String(bytes, 0, 4, StandardCharsets.ISO_8859_1).equals(magic)) {
-            throw new UnreadableObjectException("it is something else");
+            throw new UnreadableObjectException("it does not have the expected format");
         }
         if (ByteBuffer.wrap(bytes).getInt(end) != ObjectSums.of(bytes, end)) {
-            throw new UnreadableObjectException("its checksum does not match: it was changed or damaged");
+            throw new UnreadableObjectException("checksum mismatch (the object was modified or is corrupt)");
         }
         if (bytes[4] > version) {
-            throw new UnreadableObjectException("a newer version of Millrace wrote it");
+            throw new UnreadableObjectException("it was written by a newer version of Millrace");
         }
         byte[] inside = Arrays.copyOfRange(bytes, HEAD_BYTES, end);
         try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(inside))) {
             return content.read(in);
         } catch (IOException cut) {
-            throw new UnreadableObjectException("it ends in the middle");
+            throw new UnreadableObjectException("it is truncated");
         }
     }
 }

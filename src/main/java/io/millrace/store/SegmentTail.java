@@ -95,7 +95,7 @@ public record SegmentTail(List<Chunk> chunks, List<AbortedTransaction> aborted, 
     public static SegmentTail of(StoredSegment segment, byte[] bytes) throws UnreadableObjectException {
         SegmentTail tail = of(bytes);
         if (tail.random().orElse(segment.random()) != segment.random()) {
-            throw new UnreadableObjectException("another object was put in its place");
+            throw new UnreadableObjectException("it was replaced by a different object");
         }
         return tail;
     }

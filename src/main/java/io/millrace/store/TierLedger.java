@@ -74,7 +74,7 @@ public final class TierLedger {
 
     /** Takes a mark that speaks of the same list. */
     public void adopt(Optional<TierMark> now) {
-        Invariants.check(isAbout(now), "another list counts now: %s", now);
+        Invariants.check(isAbout(now), "a different manifest is now current: %s", now);
         mark = now;
     }
 
@@ -104,7 +104,7 @@ public final class TierLedger {
                     || (segment.baseOffset() > endOffset && segment.baseOffset() <= startOffset);
             Invariants.check(
                     continues || segments.isEmpty(),
-                    "an object begins at %d, behind the end of the list at %d",
+                    "a segment starts at offset %d, after the manifest's end offset %d",
                     segment.baseOffset(),
                     endOffset);
             segments.add(segment);

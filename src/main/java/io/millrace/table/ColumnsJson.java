@@ -106,7 +106,7 @@ public final class ColumnsJson {
             case "struct" -> new Struct(columns(json));
             case "list" -> new ListOf(part(json, "element"));
             case "map" -> new MapOf(part(json, "key"), part(json, "value"));
-            default -> throw new IllegalArgumentException("no type of a column: " + json);
+            default -> throw new IllegalArgumentException("unknown column type: " + json);
         };
     }
 

@@ -22,14 +22,15 @@ final class Answers {
         future.onComplete(result -> answered.countDown());
         try {
             if (!answered.await(PATIENCE_S, TimeUnit.SECONDS)) {
-                throw new IOException(who + " has not answered for " + PATIENCE_S + " s");
+                throw new IOException("Timed out after " + PATIENCE_S + " s waiting for " + who);
             }
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException("the node stops");
+            throw new InterruptedIOException("the broker is shutting down");
         }
         if (future.failed()) {
-            throw new IOException(who + " does not answer: " + future.cause().getMessage(), future.cause());
+            throw new IOException(
+                    "The request to " + who + " failed: " + future.cause().getMessage(), future.cause());
         }
         return future.result();
     }

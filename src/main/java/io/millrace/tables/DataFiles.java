@@ -60,7 +60,7 @@ public final class DataFiles {
     }
 
     private static Outcome<FilePart> missing(FileCall call) {
-        return Outcome.refused(Reason.UNKNOWN_TOPIC_OR_PARTITION, "There is no file " + call.name() + ".");
+        return Outcome.refused(Reason.UNKNOWN_TOPIC_OR_PARTITION, "Data file " + call.name() + " does not exist.");
     }
 
     private Future<Outcome<FilePart>> readHere(FileCall call) {
@@ -70,6 +70,7 @@ public final class DataFiles {
                         ? missing(call)
                         : Outcome.refused(
                                 failure instanceof IOException ? Reason.STORAGE_ERROR : Reason.SHUTTING_DOWN,
-                                call.name() + " on node " + nodeId + " cannot be read: " + failure.getMessage()));
+                                "Failed to read " + call.name() + " on broker " + nodeId + ": "
+                                        + failure.getMessage()));
     }
 }

@@ -146,8 +146,7 @@ public final class DataFolder {
                 super.write(bytes, offset, length);
             } catch (IOException refused) {
                 Files.deleteIfExists(path);
-                throw new IOException(
-                        "Nothing can be written to " + path.getParent() + ": " + refused.getMessage(), refused);
+                throw new IOException("Cannot write to " + path.getParent() + ": " + refused.getMessage(), refused);
             }
         }
     }

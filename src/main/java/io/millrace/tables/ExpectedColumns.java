@@ -30,7 +30,7 @@ record ExpectedColumns(BlockingPool pool, RegistrySchemas schemas, TableShards s
                 .timeout(PATIENCE_MS, TimeUnit.MILLISECONDS)
                 .compose(found -> pool.run(() -> expect(table, found.resultAt(0), found.resultAt(1))))
                 .recover(away -> {
-                    log.debug("The columns of {} stay as they are", topic.name(), away);
+                    log.debug("Leaving the columns of table {} unchanged", topic.name(), away);
                     return Future.succeededFuture(new TableCommand.Expect(table.topic(), basis, now, Set.of()));
                 })
                 .compose(expect ->

@@ -42,7 +42,7 @@ record FileCall(String table, String name, long position, int maxBytes) {
             long sizeBytes = in.readLong();
             int length = in.readInt();
             if (length < 0 || length > DataFiles.MAX_PART_BYTES) {
-                throw new IOException("a part of " + length + " bytes");
+                throw new IOException("invalid chunk size of " + length + " bytes");
             }
             byte[] bytes = new byte[length];
             in.readFully(bytes);

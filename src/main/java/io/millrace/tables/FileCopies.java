@@ -70,7 +70,7 @@ final class FileCopies {
                             isBusy.set(false);
                             if (done.failed()) {
                                 log.info(
-                                        "Copies of data files are fetched later: {}",
+                                        "Replication of data files failed and will be retried: {}",
                                         done.cause().getMessage());
                             }
                         });
@@ -92,7 +92,8 @@ final class FileCopies {
                     return Outcome.done(files.has(call.table(), call.name()));
                 })
                 .otherwise(failure -> Outcome.refused(
-                        Reason.STORAGE_ERROR, "The file " + call.name() + " was not copied: " + failure.getMessage()));
+                        Reason.STORAGE_ERROR,
+                        "Failed to replicate data file " + call.name() + ": " + failure.getMessage()));
     }
 
     /** A file whose nodes are all away holds nobody up; several of them end the round. */
@@ -121,7 +122,7 @@ final class FileCopies {
     private void fetch(String table, String name) throws IOException {
         KeepCall file = new KeepCall(table, name);
         if (!underWay.add(file)) {
-            throw new IOException("it is on its way already");
+            throw new IOException("a transfer is already in progress");
         }
         try {
             copy(table, name);
@@ -136,11 +137,13 @@ final class FileCopies {
             long sizeBytes = Long.MAX_VALUE;
             while (position < sizeBytes) {
                 FilePart part = granted(Answers.await(
-                        everywhere.read(table, name, position, DataFiles.MAX_PART_BYTES), "the node that has " + name));
+                        everywhere.read(table, name, position, DataFiles.MAX_PART_BYTES),
+                        "the broker that stores " + name));
                 byte[] bytes = new byte[part.bytes().remaining()];
                 part.bytes().duplicate().get(bytes);
                 if (bytes.length == 0) {
-                    throw new IOException(name + " ends at " + position + " of " + part.sizeBytes() + " bytes");
+                    throw new IOException(
+                            "Data file " + name + " is truncated at byte " + position + " of " + part.sizeBytes());
                 }
                 copy.write(bytes);
                 position += bytes.length;

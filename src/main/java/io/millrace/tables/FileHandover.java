@@ -61,7 +61,7 @@ public final class FileHandover {
                 .filter(holder -> holder != nodeId)
                 .toList();
         if (!others.isEmpty()) {
-            Answers.await(firstOf(others, call), "Every other node that is to have the new files of the table");
+            Answers.await(firstOf(others, call), "the other brokers that replicate the table's new data files");
         }
     }
 

@@ -25,22 +25,23 @@ public final class FileReads {
         asked.onComplete(result -> answered.countDown());
         try {
             if (!answered.await(PATIENCE_S, TimeUnit.SECONDS)) {
-                throw new IOException("the node with the file " + name + " has not answered for " + PATIENCE_S + " s");
+                throw new IOException(
+                        "timed out after " + PATIENCE_S + " s waiting for the broker that stores data file " + name);
             }
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException("the node stops");
+            throw new InterruptedIOException("the broker is shutting down");
         }
         if (asked.failed()) {
             throw new IOException(
-                    "the file " + name + " cannot be read: " + asked.cause().getMessage(), asked.cause());
+                    "failed to read data file " + name + ": " + asked.cause().getMessage(), asked.cause());
         }
         if (asked.result() instanceof Outcome.Refused<FilePart> refused) {
             throw new IOException(refused.refusal().message());
         }
         ByteBuffer bytes = ((Outcome.Done<FilePart>) asked.result()).value().bytes();
         if (bytes.remaining() != length) {
-            throw new IOException("the file " + name + " ends before " + (position + length));
+            throw new IOException("data file " + name + " ends before byte " + (position + length));
         }
         return bytes.slice();
     }

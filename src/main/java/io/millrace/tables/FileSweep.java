@@ -41,7 +41,7 @@ final class FileSweep {
                 ROUND_MS,
                 round -> known.ask()
                         .compose(heard -> pool.run(() -> remove(heard)))
-                        .onFailure(failure -> log.warn("Files of tables that nobody needs stay", failure)));
+                        .onFailure(failure -> log.warn("Failed to delete unreferenced data files", failure)));
         return () -> vertx.cancelTimer(timer);
     }
 
@@ -55,7 +55,7 @@ final class FileSweep {
             removed += files.sweep(table, heard.names().getOrDefault(table, Set.of()), before);
         }
         if (removed > 0) {
-            log.info("Removed {} files that no table has any more", removed);
+            log.info("Deleted {} data files that are no longer referenced by any table", removed);
         }
         return removed;
     }

@@ -54,11 +54,10 @@ final class OpenTransactions {
     /** What to do about the oldest. */
     String sentence(long nowNanos) {
         return oldest(nowNanos)
-                .map(
-                        found -> "A transaction that began at offset "
-                                + found.getValue().offset() + " of partition "
-                                + found.getKey()
-                                + " is still open, and what came after it cannot be read before it ends. To see whose it is: millrace transaction list --state ongoing")
+                .map(found -> "A transaction that started at offset "
+                        + found.getValue().offset() + " of partition " + found.getKey()
+                        + " is still open. Later records cannot be read until it completes. To find its producer, run:"
+                        + " millrace transaction list --state ongoing")
                 .orElse("");
     }
 }

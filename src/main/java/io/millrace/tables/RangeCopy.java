@@ -166,8 +166,8 @@ final class RangeCopy {
             batch.wrap(found.batches(), position);
             if (position == found.batches().position()
                     && batch.sizeBytes() > found.batches().remaining()) {
-                throw new IOException("The batch at offset " + batch.baseOffset() + " of " + topic.name() + "-"
-                        + range.partition() + " was read in part only.");
+                throw new IOException("Incomplete read of the batch at offset " + batch.baseOffset() + " of "
+                        + topic.name() + "-" + range.partition() + ".");
             }
             if (batch.sizeBytes() > found.batches().limit() - position || batch.baseOffset() >= range.toExclusive()) {
                 return end;
@@ -193,7 +193,7 @@ final class RangeCopy {
             }
         } catch (CorruptRecordException corrupt) {
             log.error(
-                    "The batch at offset {} of {}-{} cannot be read by anybody and does not come into the table: {}",
+                    "The batch at offset {} of {}-{} is corrupt and is not added to the table: {}",
                     batch.baseOffset(),
                     topic.name(),
                     range.partition(),

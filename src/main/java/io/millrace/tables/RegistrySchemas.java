@@ -40,7 +40,8 @@ public final class RegistrySchemas implements RowSchemas {
                         .<Outcome<SchemaTag>>map(latest -> Outcome.done(new SchemaTag.Id(latest.id())))
                         .orElseGet(() -> Outcome.refused(
                                 Reason.INVALID_RECORD,
-                                "the registry has no subject " + subject + ", which the topic names in " + key)));
+                                "subject " + subject + ", which is set in the topic config " + key
+                                        + ", does not exist in the schema registry")));
     }
 
     @Override
@@ -52,6 +53,6 @@ public final class RegistrySchemas implements RowSchemas {
                 .<Outcome<ParsedSchema>>map(Outcome::done)
                 .orElseGet(() -> Outcome.refused(
                         Reason.INVALID_RECORD,
-                        "the registry has no schema with the " + tag + ", or none that can be read"));
+                        "schema " + tag + " does not exist in the schema registry or cannot be parsed"));
     }
 }

@@ -116,7 +116,7 @@ public final class TableEnds {
                     .compose(begun -> Future.join(
                             waiting.isEmpty() ? Future.succeededFuture() : ask(waiting),
                             Future.join(gone.stream().map(this::tell).toList())))
-                    .onFailure(failure -> log.warn("Could not exchange the end offsets of tables; retrying", failure))
+                    .onFailure(failure -> log.warn("Failed to exchange the end offsets of tables. Retrying", failure))
                     .onComplete(done -> context.runOnContext(ignored -> isBusy = false));
         }
     }

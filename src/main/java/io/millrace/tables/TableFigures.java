@@ -27,12 +27,12 @@ public final class TableFigures implements FigureSource {
                 .sorted(Comparator.comparingLong(TableStanding::lagMs).reversed())
                 .limit(maxSeries)
                 .toList();
-        out.gauge("millrace_table_records_behind", "Records that a topic has and its table has not");
+        out.gauge("millrace_table_records_behind", "Records in the topic that are not yet in its table");
         // An unknown lag is exported only as a lower bound, never as 0.
         shown.stream()
                 .filter(table -> table.lagKnown() || table.lagRecords() > 0)
                 .forEach(table -> out.sample(table.lagRecords(), "topic", table.table()));
-        out.gauge("millrace_table_seconds_behind", "Time since a table had everything that its topic has");
+        out.gauge("millrace_table_seconds_behind", "Seconds since the table was last caught up with its topic");
         shown.forEach(table -> out.sample(table.lagMs() / 1e3, "topic", table.table()));
     }
 }

@@ -18,10 +18,11 @@ final class TableLoss {
                 : Optional.of(new TableFinding(
                         "table_lost_records",
                         table.name(),
-                        "The table " + table.name() + " will never have " + Amounts.count(table.lostOffsets(), "record")
-                                + " of its topic: they were deleted there before they had come into the table. The last loss was seen "
-                                + Amounts.duration(agoMs)
-                                + " ago. To find what keeps the table behind: millrace table describe "
+                        "Table " + table.name() + " is permanently missing "
+                                + Amounts.count(table.lostOffsets(), "record")
+                                + ". The data was deleted from the topic before it was added to the table. The last loss was"
+                                + " detected " + Amounts.duration(agoMs)
+                                + " ago. To find out why the table lags, run: millrace table describe "
                                 + table.name()));
     }
 }

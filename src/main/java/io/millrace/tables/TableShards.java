@@ -75,7 +75,8 @@ public final class TableShards {
         Optional<CoordinatorShard<TableEvent>> shard = shardOf(topic).flatMap(found -> shards.find(found.partition()));
         return shard.isEmpty()
                 ? Future.succeededFuture(Outcome.refused(
-                        Reason.NOT_COORDINATOR, "Node " + nodeId + " does not coordinate the table " + topic + "."))
+                        Reason.NOT_COORDINATOR,
+                        "Broker " + nodeId + " is not the coordinator for table " + topic + "."))
                 : shard.get().submit(command);
     }
 

@@ -27,9 +27,9 @@ public record TableStanding(
             return Optional.empty();
         }
         String behind = lagRecords == 0
-                ? "The table " + table + " has not gone on for " + Amounts.duration(lagMs) + "."
-                : "The table " + table + " lacks " + Amounts.count(lagRecords, "record")
-                        + " of its topic, the first for " + Amounts.duration(lagMs) + ".";
+                ? "Table " + table + " has made no progress for " + Amounts.duration(lagMs) + "."
+                : "Table " + table + " lags its topic by " + Amounts.count(lagRecords, "record") + " ("
+                        + Amounts.duration(lagMs) + ").";
         return Optional.of(new TableFinding(
                 "table_behind", table, trouble.isEmpty() ? behind : behind + " " + Quoted.ended(trouble)));
     }

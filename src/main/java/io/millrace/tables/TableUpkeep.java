@@ -138,7 +138,7 @@ public final class TableUpkeep {
                     if (kept.failed()) {
                         if (TableTrouble.isExpected(kept.cause())) {
                             log.info(
-                                    "Upkeep of the table {} goes on later: {}",
+                                    "Maintenance of table {} is postponed: {}",
                                     table.head().name(),
                                     kept.cause().getMessage());
                         } else {
@@ -187,10 +187,10 @@ public final class TableUpkeep {
     /** Translates the rejected records again. */
     Future<TopicTable> retry(TopicRegistration topic, TopicTable table) {
         if (table.head().isLatest()) {
-            return Future.failedFuture(
-                    new TableTrouble("The table " + table.head().name()
-                            + " has one row for each key, and newer records may have come for those that did not fit. To have it made anew: millrace table drop "
-                            + table.head().name()));
+            return Future.failedFuture(new TableTrouble("Table " + table.head().name()
+                    + " has one row per key (table.mode=latest), and newer records may exist for the keys of its"
+                    + " rejected records. To rebuild the table, run: millrace table drop "
+                    + table.head().name()));
         }
         return Future.future(promise -> context.runOnContext(ignored -> retries.computeIfAbsent(
                         table.topic(),

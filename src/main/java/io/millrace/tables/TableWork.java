@@ -162,7 +162,7 @@ public final class TableWork {
                     .compose(begun -> shards.ensure())
                     .onComplete(made -> context.runOnContext(ignored -> {
                         if (made.failed() || made.result() instanceof Outcome.Refused) {
-                            log.debug("{} cannot be made yet: {}", InternalTopics.TABLES, made);
+                            log.debug("Cannot create {} yet: {}", InternalTopics.TABLES, made);
                         }
                         end();
                     }));
@@ -215,11 +215,7 @@ public final class TableWork {
         boolean isExpected = TableTrouble.isExpected(cause);
         String why = TableTrouble.describe(cause);
         if (job.fail(why, nowNanos)) {
-            log.warn(
-                    "The table of {} does not go on, and is tried again: {}",
-                    job.topic().name(),
-                    why,
-                    isExpected ? null : cause);
+            log.warn("Failed to update table {}. Retrying: {}", job.topic().name(), why, isExpected ? null : cause);
         }
     }
 

@@ -57,7 +57,7 @@ public final class Tables {
             }
             return rounds > 0
                     ? vertx.timer(LOADING_ROUND_MS, TimeUnit.MILLISECONDS).compose(later -> all(rounds - 1))
-                    : Future.failedFuture(new TableTrouble("This node has not loaded all of its tables yet."));
+                    : Future.failedFuture(new TableTrouble("This broker is still loading its tables."));
         });
     }
 

@@ -69,9 +69,9 @@ record TopicLook(TableLog records, TableShards shards) {
     private Future<Seen> look(TopicRegistration topic, int partition, long known, long end) {
         if (end < known) {
             throw new TableTrouble("Partition " + partition + " of " + topic.name() + " ends at offset " + end
-                    + ", and the table has it up to " + known
-                    + ": records that had been committed are gone, as after an unclean election. To have the table made anew: millrace table drop "
-                    + topic.name());
+                    + ", but the table has its records up to offset " + known
+                    + ". Committed records were lost, for example in an unclean leader election. To rebuild the"
+                    + " table, run: millrace table drop " + topic.name());
         }
         if (end == known) {
             return Future.succeededFuture(new Seen(partition, known, known, end));

@@ -118,7 +118,7 @@ final class Backups {
             } else if (holdups.add(
                     this, "the cluster", String.valueOf(done.cause().getMessage()))) {
                 log.warn(
-                        "What a restore needs is copied to the object store later: {}",
+                        "The backup to remote storage failed and will be retried: {}",
                         done.cause().getMessage());
             }
         });
@@ -161,7 +161,7 @@ final class Backups {
         leaders.keySet().retainAll(led);
         return Steps.forEach(led, hosted -> {
             if (stopped) {
-                return Future.failedFuture("the node stops");
+                return Future.failedFuture("the broker is shutting down");
             }
             LeaderBackup leader = leaders.computeIfAbsent(hosted, first -> new LeaderBackup(hosted, tools));
             return Steps.guarded(leader::round).transform(done -> {
@@ -180,13 +180,13 @@ final class Backups {
         if (failure == null) {
             holdups.remove(hosted);
         } else if (holdups.add(hosted, hosted.topicPartition().toString(), String.valueOf(failure.getMessage()))) {
-            log.warn("The backup of {} failed and is retried: {}", hosted.topicPartition(), failure.getMessage());
+            log.warn("The backup of {} failed and will be retried: {}", hosted.topicPartition(), failure.getMessage());
         }
     }
 
     /** What a restore would find older than it should; empty as a rule. Any thread. */
     Optional<String> complaint() {
-        return holdups.complaint("Copies for a restore, or deletions of old ones, fail for");
+        return holdups.complaint("Backups or deletions of old backups are failing for");
     }
 
     /** Compacted logs, and what share groups have settled. */

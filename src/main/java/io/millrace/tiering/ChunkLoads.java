@@ -75,7 +75,7 @@ final class ChunkLoads {
     /** Too much waits already; whoever wants this comes again. */
     static final class BusyException extends RuntimeException {
         BusyException() {
-            super("too much is read from the object store already", null, false, false);
+            super("too many remote reads are in progress", null, false, false);
         }
     }
 
@@ -134,7 +134,7 @@ final class ChunkLoads {
     private UnreadableRecords damaged(
             TierKey key, StoredSegment segment, SegmentTail tail, SegmentTail.Chunk chunk, Throwable cause) {
         return UnreadableRecords.damaged(
-                "Object " + store.key(key, segment) + " cannot be used: " + cause.getMessage() + ".",
+                "Object " + store.key(key, segment) + " is unreadable: " + cause.getMessage() + ".",
                 chunk.baseOffset(),
                 tail.behind(chunk.baseOffset())
                         .map(SegmentTail.Chunk::baseOffset)
@@ -171,7 +171,8 @@ final class ChunkLoads {
         return list(key, mark)
                 .compose(list -> list.at(offset)
                         .map(Future::succeededFuture)
-                        .orElseGet(() -> Future.failedFuture("The list of its objects does not have it.")));
+                        .orElseGet(
+                                () -> Future.failedFuture("The partition's manifest has no segment for this offset.")));
     }
 
     /** The list that a mark speaks of. */
@@ -221,7 +222,7 @@ final class ChunkLoads {
             return Future.succeededFuture(tail);
         } catch (UnreadableObjectException broken) {
             return Future.failedFuture(
-                    StoreFailure.spoilt("Object " + object + " cannot be used: " + broken.getMessage() + "."));
+                    StoreFailure.spoilt("Object " + object + " is unreadable: " + broken.getMessage() + "."));
         }
     }
 
@@ -259,7 +260,7 @@ final class ChunkLoads {
 
     private StoredChunk keep(Place place, SegmentTail.Chunk wanted, byte[] bytes, Path file) throws IOException {
         if (!ObjectSums.holds(wanted.crc(), bytes, wanted.sizeBytes())) {
-            throw new DamagedBytesException("its records are damaged, or others than were written");
+            throw new DamagedBytesException("its records are corrupt or were modified after the upload");
         }
         StoredChunk chunk = chunkFiles.write(file, ByteBuffer.wrap(bytes, 0, wanted.sizeBytes()), "it");
         cache.add(place, chunk);

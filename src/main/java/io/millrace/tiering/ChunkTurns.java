@@ -33,7 +33,7 @@ final class ChunkTurns {
         waiting.add(turn);
         long timer = control.owner().setTimer(mostWaitMs, late -> {
             if (waiting.remove(turn)) {
-                turn.fail("no turn");
+                turn.fail("timed out waiting for a download slot");
             }
         });
         return turn.future()

@@ -136,7 +136,7 @@ final class CopyChecks {
                 .onSuccess(done -> {
                     rewritten.put(hosted, segment);
                     log.warn(
-                            "{}: {} It is written again from the disk. Nobody else should change objects in this bucket",
+                            "{}: {} Uploading the segment again from local disk. Do not modify objects in this bucket",
                             hosted.topicPartition(),
                             cause.getMessage());
                 });
@@ -148,8 +148,8 @@ final class CopyChecks {
             held.remove(hosted);
             return;
         }
-        String sentence = hosted.topicPartition() + " keeps its files from offset "
-                + hosted.log().logStartOffset() + " on, since their copy is not found in the object store. "
+        String sentence = hosted.topicPartition() + " is retaining its local segments from offset "
+                + hosted.log().logStartOffset() + " because they were not found in remote storage. "
                 + cause.getMessage();
         if (!sentence.equals(held.put(hosted, sentence))) {
             log.warn("{}", sentence);
@@ -164,11 +164,12 @@ final class CopyChecks {
         }
         String others = sentences.size() == 1
                 ? ""
-                : " The log names " + Amounts.count(sentences.size() - 1, "partition") + " more.";
-        return Optional.of(
-                sentences.get(0) + others
-                        + " These records can be read, and the disk fills up. Check remote.store.bucket and remote.store.prefix of this"
-                        + " node, or put back what is missing. To give up all that is in the store alone and copy the disks anew, set"
-                        + " remote.storage.enable=false with remote.log.delete.on.disable=true, and turn it on again when the objects are gone.");
+                : " See the broker log for " + Amounts.count(sentences.size() - 1, "other partition") + ".";
+        return Optional.of(sentences.get(0) + others
+                + " The records are still readable, but disk usage will grow. Check remote.store.bucket and"
+                + " remote.store.prefix on this broker, or restore the missing objects. To discard all data"
+                + " that exists only in remote storage and upload the local segments again, set"
+                + " remote.storage.enable=false with remote.log.delete.on.disable=true, and re-enable it after"
+                + " the objects are deleted.");
     }
 }

@@ -29,7 +29,7 @@ final class CredentialsFile {
         Map<String, String> fields = profiles.getOrDefault(name, Map.of());
         if (!fields.containsKey("AWS_ACCESS_KEY_ID") || !fields.containsKey("AWS_SECRET_ACCESS_KEY")) {
             throw new IOException("it has no profile [" + name + "] with aws_access_key_id and aws_secret_access_key"
-                    + (profiles.size() > 1 ? "; AWS_PROFILE chooses one of " + profiles.keySet() : ""));
+                    + (profiles.size() > 1 ? "; set AWS_PROFILE to one of " + profiles.keySet() : ""));
         }
         return fields;
     }

@@ -83,8 +83,7 @@ final class Holdups<K> {
         List<String> names = lasting.stream().map(Holdup::what).distinct().toList();
         Holdup longest = lasting.get(0);
         return Optional.of(beginning + " " + String.join(", ", names.subList(0, Math.min(NAMED, names.size())))
-                + (names.size() > NAMED ? " and " + (names.size() - NAMED) + " more" : "")
-                + ", for " + Amounts.duration(clock.monotonicMs() - longest.sinceMs()) + ". "
-                + Quoted.ended(longest.why()));
+                + (names.size() > NAMED ? " and " + (names.size() - NAMED) + " more" : "") + ". This started "
+                + Amounts.duration(clock.monotonicMs() - longest.sinceMs()) + " ago. " + Quoted.ended(longest.why()));
     }
 }

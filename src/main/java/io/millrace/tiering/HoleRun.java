@@ -22,17 +22,16 @@ record HoleRun(TopicPartition partition, long from, long next, String why) {
         }
         HoleRun first = runs.get(0);
         String more = runs.size() > NAMED
-                ? ", and " + Amounts.count(runs.size() - NAMED, "gap") + " more that the log names"
+                ? ", and " + Amounts.count(runs.size() - NAMED, "more gap") + " listed in the broker log"
                 : "";
-        return Optional.of("Records in the object store cannot be read: "
+        return Optional.of("Records in remote storage are unreadable: "
                 + runs.stream().limit(NAMED).map(HoleRun::describe).collect(Collectors.joining("; ")) + more + ". "
-                + first.why()
-                + " Have the store serve it as it was written, or have groups go on behind it: millrace group reset-offsets GROUP --topic "
-                + first.partition().topic() + ":" + first.partition().partition() + " --to " + first.next()
-                + " --execute");
+                + first.why() + " Restore the original object, or move consumer groups past the gap: millrace group"
+                + " reset-offsets GROUP --topic " + first.partition().topic() + ":"
+                + first.partition().partition() + " --to " + first.next() + " --execute");
     }
 
     private String describe() {
-        return partition + " from offset " + from + " to " + (next - 1) + ", the next that can be read is " + next;
+        return partition + " from offset " + from + " to " + (next - 1) + " (the next readable offset is " + next + ")";
     }
 }

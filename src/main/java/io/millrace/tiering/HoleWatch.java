@@ -64,7 +64,7 @@ final class HoleWatch {
         holes.well(hosted, offset)
                 .filter(Hole::lasting)
                 .ifPresent(hole -> log.info(
-                        "{}: offsets {} to {} can be read from the object store again",
+                        "{}: offsets {} to {} are readable from remote storage again",
                         hosted.topicPartition(),
                         hole.from(),
                         hole.to() - 1));

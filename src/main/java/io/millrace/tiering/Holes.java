@@ -143,7 +143,8 @@ final class Holes {
     }
 
     private String describe(Hole hole, long end) {
-        return "%s: offsets %d to %d are in the object store and cannot be read. %s Have the store serve it as it was written, or go on at offset %d."
+        return ("%s: offsets %d to %d in remote storage are unreadable. %s Restore the original object, or"
+                        + " resume at offset %d.")
                 .formatted(
                         hole.hosted().topicPartition(),
                         hole.from(),

@@ -190,7 +190,8 @@ final class LeaderCopies {
         }
         if (mark.get().endOffset() <= from) {
             log.error(
-                    "{}: the object store has records up to {}, and the files here begin at {}. Nothing more is copied, and nothing deleted.",
+                    "{}: the remote log ends at offset {}, but the local segments start at offset {}. Uploads and"
+                            + " deletions are suspended.",
                     hosted.topicPartition(),
                     from,
                     next.baseOffset());
@@ -307,6 +308,6 @@ final class LeaderCopies {
     @Override
     public String toString() {
         return hosted.topicPartition() + " "
-                + hosted.tier().map(ObjectNames::manifest).orElse("not copied");
+                + hosted.tier().map(ObjectNames::manifest).orElse("not uploaded");
     }
 }

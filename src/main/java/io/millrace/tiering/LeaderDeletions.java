@@ -105,7 +105,10 @@ final class LeaderDeletions {
                         return Future.failedFuture(failed);
                     }
                     if (locked.add(name)) {
-                        log.warn("{}: an object that is over stays: {}", hosted.topicPartition(), failed.getMessage());
+                        log.warn(
+                                "{}: failed to delete an expired object: {}",
+                                hosted.topicPartition(),
+                                failed.getMessage());
                     }
                     return Future.succeededFuture();
                 });
@@ -141,7 +144,7 @@ final class LeaderDeletions {
                 .from("", 0)
                 .onSuccess(count -> {
                     if (count > 0) {
-                        log.info("{}: {} objects that were left behind are deleted", hosted.topicPartition(), count);
+                        log.info("{}: deleted {} orphaned objects", hosted.topicPartition(), count);
                     }
                 })
                 .mapEmpty();

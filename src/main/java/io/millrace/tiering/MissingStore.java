@@ -34,10 +34,10 @@ public final class MissingStore {
                 .toList();
         return topics.stream()
                 .findFirst()
-                .map(first -> "Node " + nodeId + " has no object store, and " + Amounts.count(topics.size(), "topic")
-                        + " of it (" + first + (topics.size() > 1 ? ", ..." : "")
-                        + ") had records copied to one: those cannot be"
-                        + " read here, and nothing more is copied. Start it with remote.log.storage.system.enable=true and"
-                        + " the settings of that store.");
+                .map(first -> "Broker " + nodeId + " has no remote storage configured, but hosts "
+                        + Amounts.count(topics.size(), "topic") + " with remote segments (" + first
+                        + (topics.size() > 1 ? ", ..." : "")
+                        + "). It cannot read those segments or upload new ones. Restart it with"
+                        + " remote.log.storage.system.enable=true and the settings for that bucket.");
     }
 }

@@ -83,7 +83,7 @@ final class ReadCache {
         try {
             entry.chunk().delete();
         } catch (IOException left) {
-            log.warn("A file of records from the object store cannot be deleted: {}", left.toString());
+            log.warn("Failed to delete a file from the remote read cache: {}", left.toString());
         }
     }
 

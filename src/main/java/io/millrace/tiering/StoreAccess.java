@@ -120,7 +120,7 @@ final class StoreAccess implements StoreRequests {
                 return Future.succeededFuture(Manifest.of(bytes.getBytes()));
             } catch (UnreadableObjectException broken) {
                 return Future.failedFuture(
-                        StoreFailure.spoilt("Object " + key + " cannot be used: " + broken.getMessage() + "."));
+                        StoreFailure.spoilt("Object " + key + " is unreadable: " + broken.getMessage() + "."));
             }
         });
     }

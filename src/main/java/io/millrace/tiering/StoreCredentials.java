@@ -39,7 +39,7 @@ final class StoreCredentials implements Supplier<Credentials> {
                 credentials = of(CredentialsFile.read(file, Optional.ofNullable(environment.get("AWS_PROFILE"))));
             } catch (IOException unreadable) {
                 log.warn(
-                        "Keys of the object store cannot be read from {} (remote.store.credentials.file): {}",
+                        "Failed to read the remote storage credentials from {} (remote.store.credentials.file): {}",
                         file,
                         FileReasons.of(unreadable));
             }

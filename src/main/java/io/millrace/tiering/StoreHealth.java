@@ -33,8 +33,7 @@ public final class StoreHealth {
         Trouble before = trouble;
         if (before != null) {
             trouble = null;
-            log.info(
-                    "The object store can be used again, after {} s", (clock.monotonicMs() - before.sinceMs()) / 1_000);
+            log.info("Remote storage is available again after {} s", (clock.monotonicMs() - before.sinceMs()) / 1_000);
         }
     }
 
@@ -59,7 +58,7 @@ public final class StoreHealth {
                     !StoreFailure.temporary(failure));
             if (before == null || !before.sentence().equals(failure.sentence())) {
                 log.warn(
-                        "{} Records that cannot be copied stay on the disks, and readers of those in the store may have to wait.",
+                        "{} Segments that cannot be uploaded stay on local disk, and remote reads may be delayed.",
                         failure.sentence());
             }
         }
@@ -69,8 +68,8 @@ public final class StoreHealth {
     public Optional<String> complaint(long lastingMs) {
         return trouble()
                 .filter(now -> clock.monotonicMs() - now.sinceMs() >= lastingMs)
-                .map(now -> now.sentence() + " It is so for " + awaySeconds()
-                        + " s; records that cannot be copied stay on the disks.");
+                .map(now -> now.sentence() + " The outage has lasted " + awaySeconds()
+                        + " s. Segments that cannot be uploaded stay on local disk.");
     }
 
     /** Seconds since when it cannot be used; 0 while it can. */

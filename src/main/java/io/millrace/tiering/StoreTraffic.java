@@ -8,9 +8,9 @@ import java.util.concurrent.atomic.LongAdder;
 final class StoreTraffic {
     private static final String PREFIX = "kafka_server_brokertopicmetrics_remote";
 
-    private final Deeds copies = new Deeds("copy", "Copies of segments to the object store");
-    private final Deeds fetches = new Deeds("fetch", "Reads of records from the object store");
-    private final Deeds deletions = new Deeds("delete", "Deletions in the object store");
+    private final Deeds copies = new Deeds("copy", "Segment uploads to remote storage");
+    private final Deeds fetches = new Deeds("fetch", "Reads from remote storage");
+    private final Deeds deletions = new Deeds("delete", "Deletions from remote storage");
 
     /** One kind of work. */
     static final class Deeds {
@@ -37,7 +37,7 @@ final class StoreTraffic {
         }
 
         private void addBytesTo(Exposition out) {
-            out.counter(PREFIX + name + "bytes_total", help + ": bytes").sample(bytes.sum());
+            out.counter(PREFIX + name + "bytes_total", help + ", in bytes").sample(bytes.sum());
         }
     }
 

@@ -61,8 +61,8 @@ final class StoreTrial {
     private Future<Void> shows(ObjectStore.Page listed, String name) {
         return listed.objects().stream().anyMatch(object -> object.key().equals(name))
                 ? Future.succeededFuture()
-                : Future.failedFuture(StoreFailure.unfit("The " + store.address() + " has the object " + name
-                        + " and does not list it by that name, so a restore would find nothing there. Choose a plainer"
-                        + " remote.store.prefix, or a store that lists at once what it has taken."));
+                : Future.failedFuture(StoreFailure.unfit("Object " + name + " exists in " + store.address()
+                        + " but is not listed under that name, so a restore would not find any data. Use a simpler"
+                        + " remote.store.prefix, or an object store with strongly consistent listings."));
     }
 }

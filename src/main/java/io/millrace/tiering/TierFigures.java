@@ -25,7 +25,7 @@ public final class TierFigures implements FigureSource {
     public void addTo(Exposition out) {
         out.gauge(
                         "millrace_remote_store_away_seconds",
-                        "Since when the object store cannot be used; 0 while it can, or where there is none")
+                        "Duration of the current remote storage outage in seconds; 0 if it is available or not configured")
                 .sample(tiering.map(store -> store.health().awaySeconds()).orElse(0L));
         if (tiering.isEmpty()) {
             return;
@@ -39,22 +39,25 @@ public final class TierFigures implements FigureSource {
                 led.stream().map(hosted -> NextCopy.of(hosted, clock.nowMs())).toList();
         out.gauge(
                         "kafka_server_brokertopicmetrics_remotelogsizebytes",
-                        "Bytes in the object store, of partitions led here")
+                        "Bytes in remote storage for the partitions that this broker leads")
                 .sample(marks.stream().mapToLong(TierMark::sizeBytes).sum());
-        out.gauge("kafka_server_brokertopicmetrics_remotecopylagbytes", "Bytes of full segments that are to be copied")
+        out.gauge(
+                        "kafka_server_brokertopicmetrics_remotecopylagbytes",
+                        "Bytes in closed segments that are not yet uploaded")
                 .sample(next.stream().mapToLong(NextCopy::waitingBytes).sum());
-        out.gauge("kafka_server_brokertopicmetrics_remotecopylagsegments", "Full segments that are to be copied")
+        out.gauge("kafka_server_brokertopicmetrics_remotecopylagsegments", "Closed segments that are not yet uploaded")
                 .sample(next.stream().mapToLong(NextCopy::waitingSegments).sum());
         out.gauge(
                         "millrace_remote_copy_due_seconds",
-                        "Until a segment is full by its age and copied; 0 while full ones wait, -1 where nothing does")
+                        "Seconds until a segment rolls by age and is uploaded; 0 if closed segments are waiting, -1"
+                                + " if no upload is pending")
                 .sample(next.stream()
                         .flatMapToLong(copy -> copy.dueInMs().stream())
                         .map(dueMs -> dueMs / 1_000)
                         .min()
                         .orElse(-1));
         tiering.get().addTrafficTo(out);
-        out.gauge("millrace_remote_cache_bytes", "Bytes on the disk that were read from the object store")
+        out.gauge("millrace_remote_cache_bytes", "Size of the local cache of remote data, in bytes")
                 .sample(tiering.get().cachedBytes());
     }
 }

@@ -89,7 +89,7 @@ final class TierUpkeep {
         try {
             task.run();
         } catch (RuntimeException failure) {
-            log.error("Scheduling the {} in tiered storage failed. It is retried in the next interval.", what, failure);
+            log.error("Failed to schedule the {} in tiered storage. Retrying in the next interval.", what, failure);
         }
     }
 
@@ -176,7 +176,7 @@ final class TierUpkeep {
         String why = String.valueOf(cause.getMessage());
         boolean ofStore = cause instanceof StoreFailure && !StoreFailure.ofObject(cause);
         if (holdups.add(hosted, hosted.topicPartition().toString(), why) && !ofStore) {
-            log.warn("{}: the work in the object store is left for later: {}", hosted.topicPartition(), why);
+            log.warn("{}: uploads or deletions failed and will be retried: {}", hosted.topicPartition(), why);
         }
     }
 
@@ -212,7 +212,7 @@ final class TierUpkeep {
                     endIfDone();
                     if (end.failed()) {
                         log.warn(
-                                "Objects of deleted topics are left for later: {}",
+                                "Failed to delete the objects of deleted topics. Retrying later: {}",
                                 String.valueOf(end.cause().getMessage()));
                     }
                 });
@@ -248,7 +248,7 @@ final class TierUpkeep {
     /** Whether there was something to delete. */
     private Future<Boolean> deleteAll(String folder, boolean deletedBefore) {
         if (stopped) {
-            return Future.failedFuture("the node stops");
+            return Future.failedFuture("the broker is shutting down");
         }
         return tools.store().ask(store -> store.list(folder, "")).compose(page -> {
             Future<Void> deleted =

@@ -44,8 +44,8 @@ public final class TieredReads {
     /** Chunks that are read ahead for one who goes on and on. */
     private static final int MOST_AHEAD = 4;
 
-    private static final String SLOW =
-            "Look at the store and the network to it, and at remote.log.manager.fetch.max.bytes.per.second.";
+    private static final String SLOW = "Check the object store, the network connection to it, and"
+            + " remote.log.manager.fetch.max.bytes.per.second.";
 
     private final ChunkLoads loads;
     private final Vertx vertx;
@@ -209,8 +209,7 @@ public final class TieredReads {
         boolean waits = cause instanceof StoreFailure || cause instanceof UnreadableRecords;
         String sentence = waits
                 ? ""
-                : hosted.topicPartition() + ": offset " + offset
-                        + " is in the object store and cannot be read by this node: "
+                : hosted.topicPartition() + ": this broker cannot read offset " + offset + " from remote storage: "
                         + Quoted.ended(cause.getMessage());
         Failure failure = new Failure(offset, cause instanceof StoreFailure, sentence, true);
         Failure before = failures.put(key, failure);
@@ -242,7 +241,7 @@ public final class TieredReads {
 
     /** What readers have long been waiting for; empty as a rule. */
     Optional<String> waiting() {
-        return waits.complaint("Readers wait for the object store to send");
+        return waits.complaint("Consumers are waiting for remote reads of");
     }
 
     /** Where records can be read again from an offset on; itself where nothing is known to be missing. */

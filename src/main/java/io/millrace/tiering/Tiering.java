@@ -267,7 +267,7 @@ public final class Tiering {
         health.complaint(lastingMs).ifPresent(sentence -> complaints.put(AWAY, sentence));
         if (health.trouble().isEmpty()) {
             upkeep.holdups()
-                    .complaint("Copies to the object store and deletions there fail for")
+                    .complaint("Uploads or deletions in remote storage are failing for")
                     .ifPresent(sentence -> complaints.put("remote_copies_held_up", sentence));
             backups.complaint().ifPresent(sentence -> complaints.put("remote_backups_held_up", sentence));
             reads.waiting().ifPresent(sentence -> complaints.put("remote_reads_held_up", sentence));
@@ -282,7 +282,7 @@ public final class Tiering {
     void addTrafficTo(Exposition out) {
         traffic.addTo(out);
         RequestCounts total = requests.total();
-        out.counter("millrace_remote_store_requests_total", "Requests to the object store, retries included")
+        out.counter("millrace_remote_store_requests_total", "Requests to remote storage, including retries")
                 .sample(total.writes(), "operation", "write")
                 .sample(total.lists(), "operation", "list")
                 .sample(total.reads(), "operation", "read")
@@ -290,7 +290,7 @@ public final class Tiering {
         RemoteStoreConfig prices = inForce.get();
         out.gauge(
                         "millrace_remote_store_request_cost_per_month",
-                        "Cost of a month of requests to the object store at the rate of the last hour")
+                        "Projected monthly cost of remote storage requests, at the rate of the last hour")
                 .sample(requests.perMonth().cost(prices.pricePer1000Writes(), prices.pricePer1000Reads()));
     }
 
@@ -328,7 +328,7 @@ public final class Tiering {
                 })
                 .map(outcome -> outcome instanceof Outcome.Done<Boolean> done && !done.value()
                         ? Outcome.refused(
-                                Reason.NOT_LEADER, hosted.topicPartition() + " is not led by this node any more")
+                                Reason.NOT_LEADER, "This broker is no longer the leader of " + hosted.topicPartition())
                         : outcome);
     }
 }

@@ -28,8 +28,9 @@ final class TwinWatch {
     private static final Logger log = LoggerFactory.getLogger(TwinWatch.class);
 
     private static final String SENTENCE =
-            "Another process works in the object store as this node of this cluster: was it started with a copy of the data directory?"
-                    + " Nothing is deleted from the store while both run. Stop one of them, or give it another remote.store.bucket.";
+            "Another process is using the bucket with the same cluster ID and node ID as this broker. It"
+                    + " may have been started from a copy of the data directory. No objects are deleted while both"
+                    + " are running. Stop one of them, or give it a different remote.store.bucket.";
 
     private static final long RENEW_MS = 60_000;
     private static final long AGAIN_MS = 2_000;

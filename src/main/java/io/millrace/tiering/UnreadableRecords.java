@@ -7,7 +7,8 @@ import io.millrace.store.s3.StoreFailure.Kind;
 /** Records that do not come from the object store because of the object that they are in, whoever asks for them. Immutable. */
 final class UnreadableRecords extends RuntimeException {
     private static final String ELSEWHERE =
-            " If remote.store.endpoint, remote.store.bucket or remote.store.prefix was changed, nothing is lost: set it back, and give up no records.";
+            " If remote.store.endpoint, remote.store.bucket or remote.store.prefix was changed, no data"
+                    + " is lost. Revert the change, and do not skip or delete any records.";
 
     private final String sentence;
     private final long from;
@@ -31,9 +32,8 @@ final class UnreadableRecords extends RuntimeException {
 
     /** What a failure means where the list of all objects of a partition cannot be had. */
     static Throwable ofList(Throwable cause, TierMark mark) {
-        String more = " It is the list of the partition's objects."
-                + (StoreFailure.missing(cause) ? ELSEWHERE : "")
-                + " Without it nothing more is copied until it is back, or all records before offset "
+        String more = " This object is the partition's manifest." + (StoreFailure.missing(cause) ? ELSEWHERE : "")
+                + " Uploads are suspended until the manifest is restored or all records before offset "
                 + mark.endOffset() + " are deleted.";
         return StoreFailure.ofObject(cause)
                 ? new UnreadableRecords((StoreFailure) cause, more, mark.startOffset(), mark.endOffset(), false)

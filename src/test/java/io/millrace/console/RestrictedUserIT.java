@@ -187,7 +187,7 @@ class RestrictedUserIT {
             leaveAGroupBehindForOneWhoMayOnlyLook();
             browser.widen(390);
             browser.open("/console/alerts");
-            browser.await("td", "Nobody in group billing");
+            browser.await("td", "No member of group billing");
             browser.until("mute does not say which right is missing", () -> {
                 String why = browser.await("td .menu button").getAttribute("title");
                 return String.valueOf(why).contains("Requires ALTER") ? true : null;

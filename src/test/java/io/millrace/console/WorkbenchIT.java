@@ -137,7 +137,7 @@ class WorkbenchIT {
         browser.await(".standing .loss", "Did you mean value.who.city?");
 
         browser.type("input[name=q]", "value.n = 5" + Keys.ENTER);
-        browser.await(".problem", "Write == for =.");
+        browser.await(".problem", "Use == instead of =.");
     }
 
     @Test

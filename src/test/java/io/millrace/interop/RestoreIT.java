@@ -66,7 +66,7 @@ class RestoreIT {
                 node.process().kill();
                 delete(node.logDir());
 
-                assertThat(restore(home, node)).contains("was at work in the store");
+                assertThat(restore(home, node)).contains("used the bucket");
                 silence(store);
                 assertThat(restore(home, node))
                         .contains("which were on disks alone: orders.")

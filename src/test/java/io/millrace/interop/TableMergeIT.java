@@ -140,7 +140,7 @@ class TableMergeIT {
                             translated.columns(),
                             List.of(inTable(translated.files().get(0))),
                             file -> new BitSet()))
-                    .hasMessageContaining("wrong checksum");
+                    .hasMessageContaining("invalid checksum");
         }
     }
 

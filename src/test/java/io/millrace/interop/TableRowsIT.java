@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Records become rows that another engine reads: DuckDB, which shares no code with what writes them. */
 class TableRowsIT {
     private static final String FAR_AWAY =
-            "a moment is more than 292,000 years from 1970, and a table counts microseconds in 64 bits.";
+            "the timestamp is more than 292,000 years from 1970, which is out of range for a 64-bit microsecond column.";
 
     @TempDir
     Path directory;
@@ -240,9 +240,8 @@ class TableRowsIT {
                                     "{\"extra\":{\"a\":1}}"),
                             Arrays.asList(8L, null, null, List.of(), null, null, null, null, null));
             assertThat(topic.rejected("reason").get(0).get(0))
-                    .isEqualTo(
-                            "The value with the schema of id 1 does not fit the table: at id: there is the text \"nine\" where"
-                                    + " a whole number belongs.");
+                    .asString()
+                    .contains("value with schema id 1", "at id: expected an integer", "\"nine\"");
         }
     }
 
@@ -277,15 +276,15 @@ class TableRowsIT {
             assertThat(topic.rows("kafka_offset")).containsExactly(List.of(0L));
             assertThat(topic.rejected("kafka_offset, reason").stream()
                             .map(row -> row.get(0) + " " + row.get(1))
-                            .map(text ->
-                                    text.replaceFirst("The value with the schema of id . does not fit the table", "V")))
+                            .map(text -> text.replaceFirst(
+                                    "The value with schema id . cannot be converted to table columns", "V")))
                     .containsExactly(
                             "1 V: at at: " + FAR_AWAY,
                             "2 V: at at: " + FAR_AWAY,
                             "3 V: at at: " + FAR_AWAY,
-                            "4 V: at size: a number is larger than a column of double can have.",
-                            "5 The timestamp of the record does not fit the table: it is more than 292,000 years from 1970, and a table counts microseconds in 64 bits.",
-                            "6 The timestamp of the record does not fit the table: it is more than 292,000 years from 1970, and a table counts microseconds in 64 bits.",
+                            "4 V: at size: the number is out of range for a double column.",
+                            "5 The record timestamp is out of range for the table: it is more than 292,000 years from 1970, which overflows a 64-bit microsecond column.",
+                            "6 The record timestamp is out of range for the table: it is more than 292,000 years from 1970, which overflows a 64-bit microsecond column.",
                             "7 V: at on: " + FAR_AWAY);
         }
     }
@@ -319,12 +318,12 @@ class TableRowsIT {
                     .containsExactly(
                             1L,
                             "id 1",
-                            "The value with the schema of id 1 does not fit the table: at city: a length of 4 bytes, but 3 are left.");
+                            "The value with schema id 1 cannot be converted to table columns: at city: invalid length of 4 bytes with 3 remaining.");
             assertThat(rejected.get(whole.length - 4))
                     .containsExactly(
                             whole.length - 3L,
                             "id 99",
-                            "The value with the schema of id 99 does not fit the table: There is no schema of id 99 in the registry.");
+                            "The value with schema id 99 cannot be converted to table columns: There is no schema of id 99 in the registry.");
         }
     }
 

@@ -420,8 +420,11 @@ class TieringIT {
 
             Await.until(
                     "the alert",
-                    () -> new HttpProbe(node.http()).get("/admin/alerts").body().contains("has no object store"));
-            assertThat(node.story()).contains("has no object store");
+                    () -> new HttpProbe(node.http())
+                            .get("/admin/alerts")
+                            .body()
+                            .contains("has no remote storage configured"));
+            assertThat(node.story()).contains("has no remote storage configured");
         } finally {
             node.terminate(Await.PATIENCE);
             node.set("remote.log.storage.system.enable", "true");
@@ -474,7 +477,7 @@ class TieringIT {
 
         assertThat(http.get("/topics/holed/partitions/0/records?offset=0&timeout=10000")
                         .body())
-                .contains("shorter than it was written", objects.get(0));
+                .contains("is truncated", objects.get(0));
         long sound = Long.parseLong(
                 objects.get(2).substring(objects.get(2).lastIndexOf('/') + 1).split("-", -1)[1]);
         assertThat(http.get("/topics/holed/partitions/0/records/" + sound).status())
@@ -487,7 +490,7 @@ class TieringIT {
         http.postKafka("/consumers/holed/instances/one/positions/beginning", "json", place);
         assertThat(http.get("/consumers/holed/instances/one/records?timeout=10000")
                         .body())
-                .contains("shorter than it was written");
+                .contains("is truncated");
         assertThat(http.get("/admin/alerts").body())
                 .contains("remote_records_unreadable", "--topic holed:0 --to ")
                 .doesNotContain("remote_store_away");

@@ -340,7 +340,9 @@ class HttpDeadLettersTest {
         Await.until(
                 "an alert says that something is down",
                 ClientSession.PATIENCE,
-                () -> http.get("/admin/alerts").body().contains("Group flood gives up more than 1 record a minute"));
+                () -> http.get("/admin/alerts")
+                        .body()
+                        .contains("Group flood is sending more than 1 record per minute"));
         Await.until(
                 "one is a letter",
                 ClientSession.PATIENCE,
@@ -360,9 +362,7 @@ class HttpDeadLettersTest {
         Await.until(
                 "an alert says what is missing",
                 ClientSession.PATIENCE,
-                () -> http.get("/admin/alerts")
-                        .body()
-                        .contains("The dead-letter topic dlq.waits of group waits is not there."));
+                () -> http.get("/admin/alerts").body().contains("dlq.waits of group waits does not exist"));
         JsonObject partition = http.get("/admin/groups/waits/shares")
                 .json()
                 .getJsonArray("partitions")

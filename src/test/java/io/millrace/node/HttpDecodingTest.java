@@ -268,7 +268,7 @@ class HttpDecodingTest {
         assertThat(other.status()).as(other.body()).isEqualTo(409);
         assertThat(other.json().getString("message")).contains("firm-value");
         assertThat(broken.status()).as(broken.body()).isEqualTo(422);
-        assertThat(broken.json().getString("message")).contains("cannot be used");
+        assertThat(broken.json().getString("message")).contains("Invalid AVRO schema");
     }
 
     @Test

@@ -244,6 +244,6 @@ class LostRightsInOneProcessTest {
 
     private static void assertRefused(Answer answer, String topic) {
         assertThat(answer.status()).as(answer.body()).isEqualTo(403);
-        assertThat(answer.body()).contains("User:ANONYMOUS may not READ topic " + topic);
+        assertThat(answer.body()).contains("User:ANONYMOUS", "READ topic " + topic);
     }
 }

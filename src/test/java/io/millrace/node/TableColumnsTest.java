@@ -46,7 +46,7 @@ class TableColumnsTest {
         node.http().postKafka("/topics/orders", "binary", BERN);
         columns();
         assertThat(table().getJsonArray("reasons").encode())
-                .contains("the registry has no subject towns, which the topic names in value.schema.subject");
+                .contains("subject towns", "value.schema.subject", "does not exist");
 
         register("towns", "town");
         node.http().post("/admin/tables/orders/retry", "{}");

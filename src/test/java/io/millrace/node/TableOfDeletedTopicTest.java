@@ -21,8 +21,7 @@ class TableOfDeletedTopicTest {
 
             Await.untilAsserted(
                     "the list says why nothing comes",
-                    () -> assertThat(list(node))
-                            .contains("There is a table orders of an earlier topic of that name, which was deleted."));
+                    () -> assertThat(list(node)).contains("Table orders", "belongs to a deleted topic"));
             assertThat(node.http().get("/iceberg/v1/namespaces/topics/tables/orders"))
                     .satisfies(answer -> assertThat(answer.status()).isEqualTo(409))
                     .satisfies(answer -> assertThat(answer.body()).contains("millrace table drop orders"));

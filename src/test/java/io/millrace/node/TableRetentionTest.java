@@ -59,7 +59,7 @@ class TableRetentionTest {
                 "there is an alert",
                 () -> assertThat(node.http().get("/admin/alerts").body())
                         .contains("table_lost_records")
-                        .contains("will never have 7 records of its topic"));
+                        .contains("permanently missing 7 records"));
     }
 
     @Test

@@ -86,7 +86,7 @@ class StoreFormatsTest {
     @Test
     void takesNoObjectForAnother() {
         assertThatThrownBy(() -> SegmentTail.of(LIST.segments().get(0), TAIL.toBytes()))
-                .hasMessageContaining("another object");
+                .hasMessageContaining("different object");
     }
 
     @Test

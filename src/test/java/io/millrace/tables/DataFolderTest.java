@@ -84,7 +84,7 @@ class DataFolderTest {
         NewFile file = folder.ofTable(TABLE, List.of()).create();
 
         assertThatThrownBy(() -> file.bytes().write(new byte[1 << 20]))
-                .hasMessageStartingWith("Nothing can be written to " + full.getParent() + ": ");
+                .hasMessageStartingWith("Cannot write to " + full.getParent() + ": ");
         assertThat(Files.exists(full, LinkOption.NOFOLLOW_LINKS)).isFalse();
     }
 

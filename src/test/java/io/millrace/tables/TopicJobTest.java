@@ -25,8 +25,7 @@ class TopicJobTest {
         }
 
         assertThat(job.standing(90 * SECOND).complaint().orElseThrow().sentence())
-                .startsWith(
-                        "The table orders lacks 93 records of its topic, the first for 1 min 30 s. A transaction that began at offset 17 of partition 3")
+                .contains("Table orders", "93 records", "1 min 30 s", "transaction", "offset 17 of partition 3")
                 .endsWith("millrace transaction list --state ongoing.");
     }
 

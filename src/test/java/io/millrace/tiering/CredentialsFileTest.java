@@ -48,7 +48,7 @@ class CredentialsFileTest {
         Files.writeString(file, PROD + PROD.replace("prod", "profile test"));
 
         assertThatThrownBy(() -> CredentialsFile.read(file, Optional.empty()))
-                .hasMessageContaining("AWS_PROFILE chooses one of [prod, test]");
+                .hasMessageContaining("AWS_PROFILE to one of [prod, test]");
     }
 
     @ParameterizedTest

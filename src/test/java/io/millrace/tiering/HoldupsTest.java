@@ -31,7 +31,7 @@ class HoldupsTest {
 
         clock.advanceMs(1);
         assertThat(holdups.complaint("Stuck:").orElseThrow())
-                .startsWith("Stuck: orders-0, for ")
+                .startsWith("Stuck: orders-0. This started 1 min ago")
                 .endsWith(". Second.");
 
         holdups.remove("old");

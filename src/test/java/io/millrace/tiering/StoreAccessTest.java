@@ -76,11 +76,11 @@ class StoreAccessTest {
     @Test
     void anObjectThatIsGoneOrTooShortIsNoTroubleOfTheStore() {
         memory.change("one", object -> object.slice(0, 9));
-        failsAlone("shorter");
+        failsAlone("truncated");
         memory.change("one", object -> object.slice(0, 5));
-        failsAlone("shorter");
+        failsAlone("truncated");
         memory.remove("one");
-        failsAlone("no object");
+        failsAlone("does not exist");
     }
 
     @Test
@@ -95,7 +95,7 @@ class StoreAccessTest {
     @Test
     void anObjectThatAloneGetsNoAnswerIsNoTroubleOfTheStore() {
         faulty.faults((method, path) -> path.endsWith("one") ? StoreFault.CUT : StoreFault.NONE);
-        failsAlone("no whole answer");
+        failsAlone("no complete response");
 
         faulty.faults((method, path) -> StoreFault.CUT);
         assertThatThrownBy(() -> access.ask(open -> open.read("one", 8, 2)).await())
@@ -115,7 +115,7 @@ class StoreAccessTest {
         assertThatThrownBy(() ->
                         storeAt("http://127.0.0.1:" + port).read("one", 8, 2).await())
                 .matches(StoreFailure::temporary)
-                .hasMessageContaining("does not answer to the end");
+                .hasMessageContaining("incomplete response");
     }
 
     @Test
@@ -123,14 +123,14 @@ class StoreAccessTest {
         memory.forbid((method, key) -> method.equals("PUT"));
         assertThatThrownBy(() ->
                         access.ask(open -> open.put("two", Buffer.buffer("2"))).await())
-                .hasMessageContaining("may not write");
+                .hasMessageContaining("not allowed to write");
 
         faulty.faults((method, path) -> StoreFault.CUT);
         assertThatThrownBy(() ->
                         access.ask(open -> open.put("two", Buffer.buffer("2"))).await())
                 .matches(StoreFailure::temporary);
 
-        assertThat(health.trouble().orElseThrow().sentence()).contains("may not write");
+        assertThat(health.trouble().orElseThrow().sentence()).contains("not allowed to write");
     }
 
     @Test
@@ -138,7 +138,7 @@ class StoreAccessTest {
         StoreTrial trial = new StoreTrial(store, () -> "check", health);
         memory.listAs(key -> key.substring(1));
 
-        assertThatThrownBy(() -> trial.run().await()).hasMessageContaining("does not list it by that name");
+        assertThatThrownBy(() -> trial.run().await()).hasMessageContaining("not listed under that name");
         Await.until("it is noted", () -> health.trouble().isPresent());
 
         memory.listAs(key -> key);
@@ -149,7 +149,7 @@ class StoreAccessTest {
     void aMissingRightToListIsNotCalledOneToRead() {
         memory.forbid((method, key) -> key.isEmpty());
 
-        assertThatThrownBy(() -> store.list("", "").await()).hasMessageContaining("may not list");
+        assertThatThrownBy(() -> store.list("", "").await()).hasMessageContaining("not allowed to list");
     }
 
     @Test
@@ -158,7 +158,7 @@ class StoreAccessTest {
 
         assertThatThrownBy(() -> access.ask(open -> open.read("one", 8, 2)).await())
                 .matches(failure -> !StoreFailure.ofObject(failure))
-                .hasMessageContaining("may not read");
+                .hasMessageContaining("not allowed to read");
         access.ask(open -> open.put("two", Buffer.buffer("2"))).await();
         assertThat(health.trouble()).as("writing alone is not enough").isPresent();
 

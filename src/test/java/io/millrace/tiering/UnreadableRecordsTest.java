@@ -181,7 +181,7 @@ class UnreadableRecordsTest {
         Buffer one = memory.remove(keys.get(1));
         Buffer other = memory.remove(keys.get(2));
 
-        isRefused(first + 1, keys.get(1), "go on at offset " + next);
+        isRefused(first + 1, keys.get(1), "resume at offset " + next);
         isRead(next);
         assertThat(tiering.complaints(0)).containsOnlyKeys(ALERT);
         assertThat(tiering.complaints(0).get(ALERT))
@@ -202,8 +202,8 @@ class UnreadableRecordsTest {
         Buffer sound = memory.remove(keys.get(2));
         memory.put(keys.get(2), sound.copy().setByte(3_000, (byte) ~sound.getByte(3_000)));
 
-        isRefused(0, keys.get(0), "shorter", "go on at offset " + baseOffset(keys.get(1)));
-        isRefused(baseOffset(keys.get(2)), keys.get(2), "damaged");
+        isRefused(0, keys.get(0), "truncated", "resume at offset " + baseOffset(keys.get(1)));
+        isRefused(baseOffset(keys.get(2)), keys.get(2), "corrupt");
         assertThat(tiering.health().trouble()).isEmpty();
 
         memory.put(keys.get(0), whole);
@@ -235,7 +235,7 @@ class UnreadableRecordsTest {
 
         memory.put(key, sound.copy().setByte(6, (byte) (sound.getByte(6) ^ 0x10)));
 
-        isRefused(baseOffset(key), key, "damaged");
+        isRefused(baseOffset(key), key, "corrupt");
     }
 
     @Test
@@ -246,7 +246,7 @@ class UnreadableRecordsTest {
 
         memory.put(keys.get(1), other);
 
-        isRefused(baseOffset(keys.get(1)), keys.get(1), "cannot be used");
+        isRefused(baseOffset(keys.get(1)), keys.get(1), "is unreadable: ");
     }
 
     @Test
@@ -386,7 +386,7 @@ class UnreadableRecordsTest {
 
         Await.until("the alert", () -> tiering.complaints(0).containsKey(ALERT));
         assertThat(tiering.complaints(0).get(ALERT))
-                .contains(".manifest", "remote.store.prefix was changed", "nothing more is copied", "offset " + end);
+                .contains(".manifest", "remote.store.prefix was changed", "Uploads are suspended", "offset " + end);
         assertThat(hosted().tier().orElseThrow().endOffset()).isEqualTo(end);
 
         await(Tiering.deleteBefore(nodes.metadata(1), 1, hosted(), end));

@@ -56,7 +56,7 @@ public final class GroupCoordinator implements Coordinator<GroupEvent> {
 
     @Override
     public <R> Decision<GroupEvent> decide(Command<R> command, ReplyToken<R> replyTo, long nowMs) {
-        Invariants.check(command instanceof GroupCommand, "not a command for groups: %s", command);
+        Invariants.check(command instanceof GroupCommand, "not a group command: %s", command);
         Turn<GroupEvent> turn = new Turn<>(nowMs, groups::apply);
         GroupCommand<R> ofGroups = (GroupCommand<R>) command;
         heap.admit(ofGroups)

@@ -159,14 +159,14 @@ final class GroupRouter implements GroupDecisions {
             turn.refuse(
                     replyTo,
                     Reason.INCONSISTENT_GROUP_PROTOCOL,
-                    "Group " + join.groupId() + " is a share group: consume it with share consumers, or delete it.");
+                    "Group " + join.groupId() + " is a share group. Use share consumers, or delete the group.");
         } else if (streamsInUse) {
             turn.refuse(
                     replyTo,
                     Reason.INCONSISTENT_GROUP_PROTOCOL,
                     "Group " + join.groupId()
-                            + " is used by a Streams application with group.protocol=streams: stop all of its"
-                            + " instances before you go back to the classic protocol.");
+                            + " is used by a Streams application with group.protocol=streams. Stop all of its instances"
+                            + " before switching to the classic protocol.");
         } else {
             classic.join(join, replyTo, turn);
         }
@@ -276,7 +276,7 @@ final class GroupRouter implements GroupDecisions {
                         .filter(group -> group instanceof ShareGroup || group instanceof StreamsGroup)
                         .map(group -> new Refusal(
                                 Reason.GROUP_ID_NOT_FOUND,
-                                "Group " + heartbeat.groupId() + " is not a consumer group, but a "
+                                "Group " + heartbeat.groupId() + " is not a consumer group. It is a "
                                         + group.protocolType() + " group.")));
         boolean joins = heartbeat.memberEpoch() == ConsumerValidation.JOINS;
         if (refusal.isEmpty() && joins) {

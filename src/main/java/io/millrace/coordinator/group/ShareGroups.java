@@ -88,16 +88,16 @@ final class ShareGroups {
     private static Optional<Refusal> contradiction(ShareGroupHeartbeat heartbeat) {
         String wrong = "";
         if (heartbeat.groupId().isBlank()) {
-            wrong = "A group id must not be empty.";
+            wrong = "GroupId can't be empty.";
         } else if (heartbeat.memberId().isBlank()) {
-            wrong = "A member id must not be empty.";
+            wrong = "MemberId can't be empty.";
         } else if (heartbeat.rackId().map(String::isBlank).orElse(false)) {
-            wrong = "A rack id must not be empty.";
+            wrong = "RackId can't be empty.";
         } else if (heartbeat.memberEpoch() < ShareGroupHeartbeat.LEAVES) {
-            wrong = "A member epoch of " + heartbeat.memberEpoch() + " means nothing.";
+            wrong = "MemberEpoch " + heartbeat.memberEpoch() + " is invalid.";
         } else if (heartbeat.memberEpoch() == ShareGroupHeartbeat.JOINS
                 && heartbeat.subscribedTopicNames().map(List::isEmpty).orElse(true)) {
-            wrong = "Whoever joins must subscribe to topics.";
+            wrong = "SubscribedTopicNames must be set in the first request.";
         }
         return wrong.isEmpty() ? Optional.empty() : Optional.of(new Refusal(Reason.INVALID_REQUEST, wrong));
     }
@@ -111,8 +111,8 @@ final class ShareGroups {
         if (known.isEmpty() && group.members().size() >= maxSize) {
             return Outcome.refused(
                     Reason.GROUP_MAX_SIZE_REACHED,
-                    "Share group " + group.groupId() + " may have " + maxSize
-                            + " members (group.share.max.size) and has them.");
+                    "Share group " + group.groupId() + " has reached its maximum size of " + maxSize
+                            + " members (group.share.max.size).");
         }
         ShareMember member = known.orElseGet(() -> ShareMember.unknown(heartbeat.memberId()));
         boolean inEpoch =
@@ -120,8 +120,8 @@ final class ShareGroups {
         if (!joins && !inEpoch) {
             return Outcome.refused(
                     Reason.FENCED_MEMBER_EPOCH,
-                    "Member " + member.memberId() + " is in epoch " + member.epoch() + ", not "
-                            + heartbeat.memberEpoch() + ": join again.");
+                    "Member " + member.memberId() + " sent epoch " + heartbeat.memberEpoch()
+                            + ", but its current epoch is " + member.epoch() + ". The member must rejoin the group.");
         }
         ShareMemberSpec next = heartbeat.update(member.spec());
         if (known.isEmpty() || !next.equals(member.spec())) {
@@ -153,7 +153,7 @@ final class ShareGroups {
             return;
         }
         if (epochs.hash(group) != group.metadataHash()) {
-            epochs.bump(group, RebalanceCause.wish("topics that the group consumes have changed"), turn);
+            epochs.bump(group, RebalanceCause.wish("the metadata of the subscribed topics changed"), turn);
         }
         states.begin(group, turn);
         if (group.isTargetDue(turn.nowMs(), timings.assignmentIntervalMs(group.groupId()))
@@ -231,8 +231,8 @@ final class ShareGroups {
 
     void onSessionOver(ShareGroup group, String memberId, Turn<GroupEvent> turn) {
         if (group.member(memberId).isPresent()) {
-            String silence =
-                    "member " + memberId + " was not heard of for " + timings.sessionTimeoutMs(group.groupId()) + " ms";
+            String silence = "member " + memberId + " sent no heartbeat for "
+                    + timings.sessionTimeoutMs(group.groupId()) + " ms";
             remove(group, memberId, RebalanceCause.trouble(silence), turn);
         }
     }

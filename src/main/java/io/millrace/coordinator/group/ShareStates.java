@@ -100,7 +100,7 @@ final class ShareStates {
         if (!all.equals(group.initialized())) {
             turn.emit(new ShareGroupEvent.StatesKept(group.groupId(), List.copyOf(all.values())));
             if (group.targetEpoch() >= group.groupEpoch()) { // Else they will be in the target that is due anyhow.
-                epochs.bump(group, RebalanceCause.wish("partitions can be shared now"), turn);
+                epochs.bump(group, RebalanceCause.wish("share partitions were initialized"), turn);
             }
         }
     }

@@ -6,7 +6,7 @@ import io.millrace.coordinator.Effect;
 public interface Effects {
     /** For machines that want nothing of the sort. */
     Effects NONE = (effect, shard) -> {
-        throw new IllegalArgumentException("nobody carries out " + effect);
+        throw new IllegalArgumentException("no handler for effect " + effect);
     };
 
     /** Begins to carry out an effect; it must not block. */

@@ -137,7 +137,7 @@ final class LoadedShard<E> implements ServingShard {
         if (!kind.othersWrite() || foundOffset == endOffset) {
             return false;
         }
-        LOGGER.info("{} was written to by others: it is loaded again", partition.topicPartition());
+        LOGGER.info("Reloading {} because another writer appended to it", partition.topicPartition());
         events.failed(ShardRefusals.loading(partition.topicPartition()));
         return true;
     }
@@ -156,7 +156,7 @@ final class LoadedShard<E> implements ServingShard {
         try {
             deciding.into(turn, clock.nowNanos());
         } catch (RuntimeException broken) {
-            LOGGER.error("The coordinator of {} failed and is loaded again", partition.topicPartition(), broken);
+            LOGGER.error("The coordinator for {} failed. Reloading its state", partition.topicPartition(), broken);
             events.failed(ShardRefusals.broken(partition.topicPartition()));
             return;
         }
@@ -191,11 +191,11 @@ final class LoadedShard<E> implements ServingShard {
             return;
         }
         if (appended.failed()) {
-            LOGGER.error("An append of the coordinator of {} failed", partition.topicPartition(), appended.cause());
+            LOGGER.error("The coordinator failed to append to {}", partition.topicPartition(), appended.cause());
             events.failed(ShardRefusals.broken(partition.topicPartition()));
         } else if (appended.result() instanceof AppendOutcome.Refused refused) {
             Refusal refusal = ShardRefusals.notCommitted(partition.topicPartition(), refused.refusal());
-            LOGGER.warn("{}; it is loaded again", refusal.message());
+            LOGGER.warn("Reloading the coordinator state: {}", refusal.message());
             events.failed(refusal);
         } else {
             appended(turn, appended.result());

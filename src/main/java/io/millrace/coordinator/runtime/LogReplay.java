@@ -90,7 +90,8 @@ final class LogReplay<E> {
         ByteBuffer buffer = ByteBuffer.allocate(slice.sizeBytes());
         while (buffer.hasRemaining()) {
             if (slice.read(buffer, buffer.position()) <= 0) {
-                throw new IOException(log.topicPartition() + " ends inside of a slice at offset " + nextOffset);
+                throw new IOException(
+                        "Unexpected end of log while reading " + log.topicPartition() + " at offset " + nextOffset);
             }
         }
         return buffer.flip();
@@ -103,13 +104,15 @@ final class LogReplay<E> {
             batch.wrap(buffer, position);
             int sizeBytes = batch.sizeBytes();
             if (sizeBytes < RecordBatch.HEADER_BYTES) {
-                throw new CorruptRecordException("a batch behind offset " + nextOffset + " has the size " + sizeBytes);
+                throw new CorruptRecordException(
+                        "the batch after offset " + nextOffset + " has an invalid size of " + sizeBytes);
             }
             if (sizeBytes > buffer.limit() - position) {
                 return; // Cut off by the end of the slice; the next one begins with it.
             }
             if (!batch.crcIsValid()) {
-                throw new CorruptRecordException("the batch at offset " + batch.baseOffset() + " has a bad checksum");
+                throw new CorruptRecordException(
+                        "the batch at offset " + batch.baseOffset() + " has an invalid checksum");
             }
             replayBatch(batch, apply);
             nextOffset = batch.nextOffset();

@@ -33,8 +33,8 @@ final class PassedOver {
         unreadable++;
         if (unreadable <= UNREADABLE_SHOWN) {
             LOGGER.error(
-                    "{}: the record at offset {} cannot be read and is passed over; what it says about its group or"
-                            + " transaction is not known here: {}",
+                    "{}: Skipping the unreadable record at offset {}. The group or transaction state in it is not"
+                            + " loaded: {}",
                     shard,
                     offset,
                     why.getMessage());
@@ -43,10 +43,13 @@ final class PassedOver {
 
     void report() {
         if (!countByKind.isEmpty()) {
-            LOGGER.warn("{} has records that are not served here. They are kept as they are: {}", shard, countByKind);
+            LOGGER.warn(
+                    "{} contains unsupported record types, which are ignored and left unchanged: {}",
+                    shard,
+                    countByKind);
         }
         if (unreadable > UNREADABLE_SHOWN) {
-            LOGGER.error("{}: {} records in all cannot be read and were passed over", shard, unreadable);
+            LOGGER.error("{}: Skipped {} unreadable records in total", shard, unreadable);
         }
     }
 }

@@ -119,7 +119,7 @@ final class ShardLoad<E> {
                 replay.advance(attempt.machine()::apply);
             }
         } catch (IOException | CorruptRecordException | RuntimeException unreadable) {
-            LOGGER.error("{} cannot be loaded by its coordinator and is tried again", shard, unreadable);
+            LOGGER.error("Failed to load the coordinator state from {}. Retrying", shard, unreadable);
             beginIn(RETRY_MS);
             return;
         }
@@ -151,7 +151,7 @@ final class ShardLoad<E> {
         }
         if (attempt.replay().events() > 0) {
             LOGGER.info(
-                    "{} loaded in leader epoch {}: {} events up to offset {} in {} ms",
+                    "Loaded {} in leader epoch {}: {} events up to offset {} in {} ms",
                     shard,
                     leadership.leaderEpoch(),
                     attempt.replay().events(),

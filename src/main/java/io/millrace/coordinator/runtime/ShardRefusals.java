@@ -10,29 +10,32 @@ final class ShardRefusals {
 
     static Refusal loading(TopicPartition shard) {
         return new Refusal(
-                Reason.COORDINATOR_LOAD_IN_PROGRESS, shard + " is being loaded by its coordinator: try again shortly");
+                Reason.COORDINATOR_LOAD_IN_PROGRESS, "The coordinator is loading " + shard + ". Retry shortly.");
     }
 
     static Refusal elsewhere(TopicPartition shard) {
-        return new Refusal(Reason.NOT_COORDINATOR, shard + " is not led by this node: ask for the coordinator again");
+        return new Refusal(
+                Reason.NOT_COORDINATOR, "This broker is not the leader of " + shard + ". Rediscover the coordinator.");
     }
 
     static Refusal busy(TopicPartition shard, int waiting) {
         return new Refusal(
                 Reason.COORDINATOR_LOAD_IN_PROGRESS,
-                waiting + " requests are waiting for the coordinator of " + shard + ": send again later");
+                "The coordinator for " + shard + " has " + waiting + " queued requests. Retry later.");
     }
 
     static Refusal broken(TopicPartition shard) {
         return new Refusal(
                 Reason.UNKNOWN_SERVER_ERROR,
-                "The coordinator of " + shard + " failed on this request: report the stack trace in the node's log");
+                "The coordinator for " + shard
+                        + " failed to process the request. Report the stack trace from the broker log.");
     }
 
     static Refusal unconfirmed(TopicPartition shard, Refusal doubt) {
         return new Refusal(
                 Reason.NOT_COORDINATOR,
-                "Another node may lead " + shard + " by now, ask for the coordinator again: " + doubt.message());
+                "This broker may no longer be the leader of " + shard + ". Rediscover the coordinator. Cause: "
+                        + doubt.message());
     }
 
     /** Why a decision does not hold whose events could not be committed. */
@@ -43,6 +46,6 @@ final class ShardRefusals {
             case POLICY_VIOLATION -> Reason.POLICY_VIOLATION; // A mirror: it will say the same to whoever asks again.
             default -> Reason.COORDINATOR_NOT_AVAILABLE;
         };
-        return new Refusal(reason, "The state of " + shard + " could not be committed: " + append.message());
+        return new Refusal(reason, "Failed to commit the coordinator state to " + shard + ": " + append.message());
     }
 }

@@ -49,7 +49,7 @@ final class ContentHash {
         try {
             return MessageDigest.getInstance("MD5");
         } catch (NoSuchAlgorithmException absent) {
-            throw new IllegalStateException("every Java has MD5", absent);
+            throw new IllegalStateException("MD5 is not available", absent);
         }
     }
 

@@ -27,8 +27,7 @@ final class Deletion {
         Optional<SchemaVersion> found = catalog.versions(subject).find(command.version());
         if (found.isEmpty()) {
             return new Denied<>(
-                    Fault.VERSION_NOT_FOUND,
-                    "There is no version " + command.version() + " of subject " + subject + ".");
+                    Fault.VERSION_NOT_FOUND, "Version " + command.version() + " of subject " + subject + " not found.");
         }
         SchemaVersion version = found.get();
         return this.<Integer>locked(subject)
@@ -57,10 +56,10 @@ final class Deletion {
                 permanent
                         ? new Denied<>(
                                 Fault.VERSION_NOT_SOFT_DELETED,
-                                name + " must be deleted first, and can then be deleted permanently.")
+                                name + " must be soft-deleted before it can be permanently deleted.")
                         : new Denied<>(
                                 Fault.VERSION_SOFT_DELETED,
-                                name + " is deleted already: permanent=true removes it for good."));
+                                name + " was soft-deleted. Set permanent=true to delete it permanently."));
     }
 
     Ruling<List<Integer>> delete(Turn<SchemaEvent> turn, DeleteSubject command) {
@@ -89,7 +88,7 @@ final class Deletion {
     private static Optional<Denied<List<Integer>>> stateComplaint(
             SubjectName subject, SubjectVersions versions, boolean permanent) {
         if (versions.isEmpty()) {
-            return Optional.of(new Denied<>(Fault.SUBJECT_NOT_FOUND, "There is no subject " + subject + "."));
+            return Optional.of(new Denied<>(Fault.SUBJECT_NOT_FOUND, "Subject " + subject + " not found."));
         }
         boolean hidden = versions.latest().isEmpty();
         if (permanent == hidden) {
@@ -99,10 +98,11 @@ final class Deletion {
                 permanent
                         ? new Denied<>(
                                 Fault.SUBJECT_NOT_SOFT_DELETED,
-                                "Subject " + subject + " must be deleted first, and can then be deleted permanently.")
+                                "Subject " + subject + " must be soft-deleted before it can be permanently deleted.")
                         : new Denied<>(
                                 Fault.SUBJECT_SOFT_DELETED,
-                                "Subject " + subject + " is deleted already: permanent=true removes it for good."));
+                                "Subject " + subject
+                                        + " was soft-deleted. Set permanent=true to delete it permanently."));
     }
 
     Ruling<Boolean> delete(Turn<SchemaEvent> turn, DeleteContext command) {
@@ -110,7 +110,7 @@ final class Deletion {
         if (!catalog.subjects(scope, true).isEmpty()) {
             return new Denied<>(
                     Fault.CONTEXT_NOT_EMPTY,
-                    "The context '" + command.context() + "' has subjects: delete them first, permanently.");
+                    "Context '" + command.context() + "' is not empty. Permanently delete its subjects first.");
         }
         boolean known = !command.context().equals(SubjectName.DEFAULT_CONTEXT) && catalog.hasContext(command.context());
         if (known) {
@@ -140,7 +140,7 @@ final class Deletion {
                 .map(referrer -> new Denied<>(
                         Fault.REFERENCED,
                         "Version " + version.version() + " of subject " + version.subject()
-                                + " is referred to by version " + referrer.version() + " of subject "
+                                + " is referenced by version " + referrer.version() + " of subject "
                                 + referrer.subject() + "."));
     }
 

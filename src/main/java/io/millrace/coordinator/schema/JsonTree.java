@@ -46,7 +46,7 @@ public final class JsonTree {
             }
             Map<String, @Nullable Object> object = readObject(parser);
             if (parser.nextToken() != null) {
-                throw new IllegalArgumentException("there is something behind the JSON object");
+                throw new IllegalArgumentException("unexpected content after the JSON object");
             }
             return object;
         } catch (IOException malformed) {
@@ -88,7 +88,7 @@ public final class JsonTree {
         try (JsonGenerator generator = JSON.createGenerator(out)) {
             writeValue(generator, object);
         } catch (IOException impossible) {
-            throw new UncheckedIOException("an array does not take what is written to it", impossible);
+            throw new UncheckedIOException("failed to write to a byte array", impossible);
         }
         return ByteBuffer.wrap(out.toByteArray()).asReadOnlyBuffer();
     }

@@ -56,37 +56,35 @@ final class Registration {
         if (command.id() == SchemaCommand.ANY && mode.takesIds()) {
             return denied(
                     Fault.NOT_PERMITTED,
-                    "Subject " + command.subject() + " is in mode " + mode
-                            + ", which takes schemas with the ids that they have elsewhere: say id=, or set the mode"
-                            + " READWRITE.");
+                    "Subject " + command.subject() + " is in " + mode
+                            + " mode, which requires an explicit schema ID. Set the id field, or change the mode to READWRITE.");
         }
         return command.id() == SchemaCommand.ANY || mode.takesIds()
                 ? Optional.empty()
                 : denied(
                         Fault.NOT_PERMITTED,
                         "Subject " + command.subject()
-                                + " is not in import mode, so the registry gives the ids: leave id=" + command.id()
-                                + " out, or set the mode IMPORT first.");
+                                + " is not in import mode, so the registry assigns schema IDs. Omit id=" + command.id()
+                                + ", or change the mode to IMPORT first.");
     }
 
     static String readOnly(SubjectName subject, RegistryMode mode) {
-        return (subject.isContext() ? "The registry" : "Subject " + subject) + " is in mode " + mode
-                + ": nothing can be changed until PUT /mode says otherwise.";
+        return (subject.isContext() ? "The registry" : "Subject " + subject) + " is in " + mode
+                + " mode. To allow changes, set another mode with PUT /mode.";
     }
 
     /** What is right for new schemas, and not asked of those that are brought from elsewhere. */
     private Optional<Denied<Registered>> complaint(Register command, SubjectVersions versions) {
         if (command.basis() != SchemaRegistry.basis(catalog, command.subject())) {
             return denied(
-                    Fault.OUTDATED,
-                    "Subject " + command.subject() + " has changed since the schema was compared with it.");
+                    Fault.OUTDATED, "Subject " + command.subject() + " was modified after the compatibility check.");
         }
         int next = next(versions);
         return isWanted(command.version(), next)
                 ? Optional.empty()
                 : denied(
                         Fault.INVALID_SCHEMA,
-                        "The next version of subject " + command.subject() + " is " + next + ", and not "
+                        "The next version of subject " + command.subject() + " must be " + next + ", not "
                                 + command.version() + ".");
     }
 
@@ -97,7 +95,8 @@ final class Registration {
                 .flatMap(version -> denied(
                         Fault.NOT_PERMITTED,
                         "Version " + version.version() + " of subject " + version.subject()
-                                + " is another schema, with the id " + version.id() + ": delete it first."));
+                                + " already exists with a different schema (ID " + version.id()
+                                + "). Delete that version first."));
     }
 
     /** An id stands for one content, for ever. */
@@ -108,7 +107,8 @@ final class Registration {
         if (taken) {
             return denied(
                     Fault.ID_DOES_NOT_MATCH,
-                    "The id " + command.id() + " is that of another schema: " + where(context, command.id()) + ".");
+                    "Schema ID " + command.id() + " is already used by a different schema: "
+                            + where(context, command.id()) + ".");
         }
         return catalog.highestId(context) < MAX_IDS
                         || command.id() != SchemaCommand.ANY
@@ -116,8 +116,8 @@ final class Registration {
                 ? Optional.empty()
                 : denied(
                         Fault.NOT_PERMITTED,
-                        "The context '" + context + "' has given " + MAX_IDS
-                                + " ids, and gives no more: use another context.");
+                        "Context '" + context + "' has reached the limit of " + MAX_IDS
+                                + " schema IDs. Use another context.");
     }
 
     private String where(String context, int id) {
@@ -135,8 +135,8 @@ final class Registration {
                 .findFirst()
                 .flatMap(reference -> denied(
                         Fault.INVALID_SCHEMA,
-                        "There is no version " + reference.version() + " of subject " + reference.subject()
-                                + ", which the schema refers to as '" + reference.name() + "'."));
+                        "Version " + reference.version() + " of subject " + reference.subject()
+                                + " not found for schema reference '" + reference.name() + "'."));
     }
 
     private static Optional<Denied<Registered>> denied(Fault fault, String message) {
@@ -156,8 +156,8 @@ final class Registration {
         if (sizeBytes > MAX_RECORD_BYTES) {
             return new Denied<>(
                     Fault.TOO_LARGE,
-                    "The schema takes " + sizeBytes + " bytes as a record, and may take " + MAX_RECORD_BYTES
-                            + ": divide it, and refer to its parts.");
+                    "The schema record is " + sizeBytes + " bytes, and the maximum is " + MAX_RECORD_BYTES
+                            + ". Split the schema and use schema references.");
         }
         if (!heap.admits(SchemaFootprint.of(SchemaVersion.of(written, -1)))) {
             return new Denied<>(Fault.NOT_PERMITTED, heap.reject("register a schema under subject " + subject));

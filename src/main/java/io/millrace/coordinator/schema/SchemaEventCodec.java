@@ -231,13 +231,13 @@ public final class SchemaEventCodec implements EventCodec<SchemaEvent> {
             return List.of();
         }
         if (!(written instanceof List<?> list)) {
-            throw new IllegalArgumentException("references is no array");
+            throw new IllegalArgumentException("references is not an array");
         }
         return list.stream()
                 .map(element -> {
                     Map<String, @Nullable Object> fields = object(element);
                     if (fields == null) {
-                        throw new IllegalArgumentException("a reference is no object");
+                        throw new IllegalArgumentException("a reference is not an object");
                     }
                     return new SchemaReference(
                             text(fields, "name"), text(fields, "subject"), number(fields, "version"));
@@ -264,8 +264,7 @@ public final class SchemaEventCodec implements EventCodec<SchemaEvent> {
             return null;
         }
         String name = text(JsonTree.read(value), "mode");
-        return RegistryMode.named(name)
-                .orElseThrow(() -> new IllegalArgumentException("there is no mode '" + name + "'"));
+        return RegistryMode.named(name).orElseThrow(() -> new IllegalArgumentException("unknown mode '" + name + "'"));
     }
 
     private static SchemaEvent.IdsGiven idsGiven(Map<String, @Nullable Object> fields) {
@@ -281,13 +280,13 @@ public final class SchemaEventCodec implements EventCodec<SchemaEvent> {
         if (fields.get(name) instanceof String text) {
             return text;
         }
-        throw new IllegalArgumentException("the field " + name + " is missing or no text");
+        throw new IllegalArgumentException("field " + name + " is missing or not a string");
     }
 
     private static int number(Map<String, @Nullable Object> fields, String name) {
         if (fields.get(name) instanceof Integer number) {
             return number;
         }
-        throw new IllegalArgumentException("the field " + name + " is missing or no number");
+        throw new IllegalArgumentException("field " + name + " is missing or not a number");
     }
 }

@@ -67,7 +67,7 @@ public final class SchemaRegistry implements Coordinator<SchemaEvent> {
 
     @Override
     public Decision<SchemaEvent> fire(TimerKey timer, long nowMs) {
-        throw new IllegalArgumentException("the registry has no timers, but " + timer);
+        throw new IllegalArgumentException("unexpected timer in the schema registry: " + timer);
     }
 
     @Override

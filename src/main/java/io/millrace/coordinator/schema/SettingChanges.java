@@ -80,7 +80,9 @@ final class SettingChanges {
         }
         Optional<Map<String, @Nullable Object>> before = catalog.settings().config(subject);
         if (before.isEmpty() && !subject.isContext()) {
-            return new Denied<>(Fault.NOT_CONFIGURED, "Subject " + subject + " has no compatibility level of its own.");
+            return new Denied<>(
+                    Fault.NOT_CONFIGURED,
+                    "Subject " + subject + " does not have subject-level compatibility configured.");
         }
         if (before.isPresent()) {
             turn.emit(new SchemaEvent.Configured(subject, subject.equals(SubjectName.REGISTRY) ? Map.of() : null));
@@ -104,8 +106,8 @@ final class SettingChanges {
             if (!there.isEmpty()) {
                 return new Denied<>(
                         Fault.NOT_PERMITTED,
-                        "Schemas cannot be imported where there are others: " + there.size() + " subjects such as "
-                                + there.get(0) + ". Delete them first, or say force=true.");
+                        "Cannot switch to IMPORT mode because subjects already exist (" + there.size()
+                                + " in total, including " + there.get(0) + "). Delete them first, or set force=true.");
             }
             if (!catalog.subjects(scope, true).isEmpty()) {
                 turn.emit(new SchemaEvent.IdsGiven(catalog.highestIds()));
@@ -130,7 +132,8 @@ final class SettingChanges {
         SubjectName subject = command.subject();
         Optional<RegistryMode> before = catalog.settings().mode(subject);
         if (before.isEmpty() && !subject.isContext()) {
-            return new Denied<>(Fault.NO_MODE, "Subject " + subject + " has no mode of its own.");
+            return new Denied<>(
+                    Fault.NO_MODE, "Subject " + subject + " does not have a subject-level mode configured.");
         }
         if (before.isPresent()) {
             turn.emit(new SchemaEvent.ModeSet(

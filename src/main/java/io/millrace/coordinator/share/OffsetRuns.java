@@ -19,7 +19,7 @@ final class OffsetRuns<V> {
     /** Offsets from {@code first} to {@code last}, both inclusive. Immutable. */
     record Run<V>(long first, long last, V value) {
         Run {
-            Invariants.check(first <= last, "run from %d to %d", first, last);
+            Invariants.check(first <= last, "invalid offset range from %d to %d", first, last);
         }
 
         long count() {

@@ -36,7 +36,7 @@ public enum RecordState {
 
     /** The state that is stored with this number. */
     public static RecordState of(int code) {
-        Invariants.check(code >= 0 && code < values().length, "state %d of a record", code);
+        Invariants.check(code >= 0 && code < values().length, "unknown record state %d", code);
         return values()[code];
     }
 }

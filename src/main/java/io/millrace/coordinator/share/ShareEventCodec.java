@@ -85,7 +85,7 @@ public final class ShareEventCodec implements EventCodec<ShareEvent> {
         }
         RecordReader body = new RecordReader(value);
         int version = body.readShort();
-        Invariants.check(version == VERSION, "state of a share group of version %d", version);
+        Invariants.check(version == VERSION, "unsupported share state version %d", version);
         body.flexible(true);
         return Optional.of(kind == SNAPSHOT ? snapshot(of, body) : update(of, body));
     }

@@ -16,7 +16,7 @@ final class ShareLocks {
 
     void remove(long untilMs, long records) {
         long left = countsByEnd.merge(untilMs, -records, Long::sum);
-        Invariants.check(left >= 0, "%d more records are free than were locked until %d", -left, untilMs);
+        Invariants.check(left >= 0, "released %d more records than were locked until %d", -left, untilMs);
         if (left == 0) {
             countsByEnd.remove(untilMs);
         }

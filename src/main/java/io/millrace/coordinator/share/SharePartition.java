@@ -135,14 +135,15 @@ public final class SharePartition {
         if (said.last() >= endOffset()) {
             return Optional.of(new Refusal(
                     Reason.INVALID_REQUEST,
-                    "Offset " + said.last() + " was never delivered to this group: it is at " + endOffset() + "."));
+                    "Offset " + said.last() + " was never delivered to this group. The share partition's end offset is "
+                            + endOffset() + "."));
         }
         for (Run<Delivery> run : records.within(said.first(), said.last())) {
             if (!run.value().belongsTo(memberId)) {
                 return Optional.of(new Refusal(
                         Reason.INVALID_RECORD_STATE,
-                        "Offset " + run.first() + " does not belong to member " + memberId
-                                + " (any more): its lock may be over."));
+                        "Offset " + run.first() + " is not acquired by member " + memberId
+                                + ". Its acquisition lock may have expired."));
             }
         }
         return Optional.empty();

@@ -52,7 +52,7 @@ public final class ShareStates implements Coordinator<ShareEvent> {
             ReplyToken<Checkpoint.Reply> to = (ReplyToken<Checkpoint.Reply>) replyTo;
             return write(checkpoint, to, nowMs);
         }
-        Invariants.check(command instanceof ShareCommand, "not a command for share groups: %s", command);
+        Invariants.check(command instanceof ShareCommand, "not a share group command: %s", command);
         @SuppressWarnings("unchecked") // Every such command has this reply.
         ReplyToken<ShareState> to = (ReplyToken<ShareState>) replyTo;
         Turn<ShareEvent> turn = new Turn<>(nowMs, this::apply);
@@ -164,13 +164,14 @@ public final class ShareStates implements Coordinator<ShareEvent> {
             ShareKey key, int leaderEpoch, int stateEpoch, ReplyToken<ShareState> to, Turn<ShareEvent> turn) {
         Optional<StoredShare> share = find(key);
         if (share.isEmpty()) {
-            turn.refuse(to, Reason.INVALID_REQUEST, "Nothing is stored of " + key + ": nobody has begun it.");
+            turn.refuse(to, Reason.INVALID_REQUEST, "Share partition " + key + " is not initialized.");
         } else if (isOlder(leaderEpoch, share.get().leaderEpoch())) {
             turn.refuse(
                     to,
                     Reason.FENCED_LEADER_EPOCH,
-                    key + " was taken over by the leader of epoch "
-                            + share.get().leaderEpoch() + "; this is " + leaderEpoch + ".");
+                    "Leader epoch " + leaderEpoch + " for share partition " + key
+                            + " is fenced. The current leader epoch is "
+                            + share.get().leaderEpoch() + ".");
             return Optional.empty();
         } else if (isOlder(stateEpoch, share.get().stateEpoch())) {
             turn.refuse(to, Reason.FENCED_STATE_EPOCH, fenced(key, stateEpoch, share.get()));
@@ -184,8 +185,8 @@ public final class ShareStates implements Coordinator<ShareEvent> {
     }
 
     private static String fenced(ShareKey key, int stateEpoch, StoredShare share) {
-        return "The position of " + key + " was set anew (state epoch " + share.stateEpoch() + "; this is " + stateEpoch
-                + ").";
+        return "The start offset of share partition " + key + " was reset. The current state epoch is "
+                + share.stateEpoch() + ", but the request has " + stateEpoch + ".";
     }
 
     private Optional<StoredShare> find(ShareKey key) {
@@ -194,7 +195,7 @@ public final class ShareStates implements Coordinator<ShareEvent> {
 
     @Override
     public Decision<ShareEvent> fire(TimerKey timer, long nowMs) {
-        throw new IllegalStateException("no timer is ever set: " + timer);
+        throw new IllegalStateException("unexpected timer in the share coordinator: " + timer);
     }
 
     @Override

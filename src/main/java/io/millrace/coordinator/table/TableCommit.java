@@ -38,8 +38,9 @@ final class TableCommit {
         for (OffsetRange range : append.ranges()) {
             End end = ends.get(range.partition());
             if (end != null && range.fromInclusive() < end.offset()) {
-                return Optional.of("The table " + head.name() + " has the records of partition " + range.partition()
-                        + " below offset " + end.offset() + " already; these begin at " + range.fromInclusive() + ".");
+                return Optional.of("Table " + head.name() + " already contains the records of partition "
+                        + range.partition() + " before offset " + end.offset() + ", but this commit starts at offset "
+                        + range.fromInclusive() + ".");
             }
             lost += end == null ? 0 : range.fromInclusive() - end.offset();
             int epoch = range.leaderEpoch() < 0 && end != null ? end.leaderEpoch() : range.leaderEpoch();
@@ -97,7 +98,7 @@ final class TableCommit {
     Optional<String> replace(Replace replace) {
         if (!has(table.rows(), replace.rows()) || !has(table.rejected(), replace.rejected())) {
             return Optional.of(
-                    "The table " + table.head().name() + " has not all of the files that were to be replaced.");
+                    "Table " + table.head().name() + " no longer contains all of the data files to be replaced.");
         }
         Optional<String> outdated = outdated(replace.basis(), replace.content());
         if (outdated.isEmpty()) {
@@ -117,12 +118,13 @@ final class TableCommit {
     /** Ids of columns must not be given twice, and rows be deleted where they are now. */
     private Optional<String> outdated(int basis, Content content) {
         if (basis != table.rows().schemas().lastKey()) {
-            return Optional.of("The table " + table.head().name() + " has got other columns meanwhile.");
+            return Optional.of("The schema of table " + table.head().name() + " was changed by a concurrent commit.");
         }
         Deletes deletes = content.deletes();
         return deletes == null || deletes.basis() == table.rows().newest()
                 ? Optional.empty()
-                : Optional.of("The table " + table.head().name() + " has got other files meanwhile.");
+                : Optional.of(
+                        "The data files of table " + table.head().name() + " were changed by a concurrent commit.");
     }
 
     private void write(

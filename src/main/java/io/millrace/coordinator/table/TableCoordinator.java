@@ -101,17 +101,16 @@ public final class TableCoordinator implements Coordinator<TableEvent> {
         if (namesake.isPresent()) {
             return Outcome.refused(
                     Reason.INVALID_REQUEST,
-                    "There is a table " + begin.name()
-                            + " of an earlier topic of that name, which was deleted. Remove it to make room: millrace table drop "
-                            + begin.name());
+                    "Table " + begin.name()
+                            + " already exists and belongs to a deleted topic with the same name. Drop it first: millrace"
+                            + " table drop " + begin.name());
         }
         if (!topics.containsKey(begin.topic())) {
             if (topics.size() >= MAX_TABLES) {
                 return Outcome.refused(
                         Reason.INVALID_REQUEST,
-                        "The table " + begin.name()
-                                + " cannot be created: its partition of __tables already has the maximum of "
-                                + MAX_TABLES
+                        "Cannot create table " + begin.name()
+                                + ": its partition of __tables already has the maximum of " + MAX_TABLES
                                 + " tables. Drop tables that are no longer needed: millrace table drop NAME");
             }
             turn.emit(new TableEvent.TopicSet(
@@ -142,7 +141,7 @@ public final class TableCoordinator implements Coordinator<TableEvent> {
     private Outcome<TopicTable> changed(Turn<TableEvent> turn, TopicId topic, Change change) {
         Optional<TopicTable> table = table(topic);
         if (table.isEmpty()) {
-            return Outcome.refused(Reason.UNKNOWN_TOPIC_ID, "The topic " + topic + " has no table.");
+            return Outcome.refused(Reason.UNKNOWN_TOPIC_ID, "Topic " + topic + " has no table.");
         }
         Optional<String> refusal = change.to(new TableCommit(turn, table.get()));
         return refusal.isPresent()
@@ -153,7 +152,7 @@ public final class TableCoordinator implements Coordinator<TableEvent> {
     private Outcome<TopicTable> drop(Turn<TableEvent> turn, TopicId topic) {
         Optional<TopicTable> table = table(topic);
         if (table.isEmpty()) {
-            return Outcome.refused(Reason.UNKNOWN_TOPIC_ID, "The topic " + topic + " has no table.");
+            return Outcome.refused(Reason.UNKNOWN_TOPIC_ID, "Topic " + topic + " has no table.");
         }
         for (TableVersion version : List.of(table.get().rows(), table.get().rejected())) {
             String uuid = version.uuid();
@@ -170,7 +169,7 @@ public final class TableCoordinator implements Coordinator<TableEvent> {
 
     @Override
     public Decision<TableEvent> fire(TimerKey timer, long nowMs) {
-        throw new IllegalArgumentException("tables have no timers, but " + timer);
+        throw new IllegalArgumentException("unexpected timer in the table coordinator: " + timer);
     }
 
     @Override

@@ -63,7 +63,7 @@ public final class TableEventCodec implements EventCodec<TableEvent> {
         try {
             return ByteBuffer.wrap(JSON.writeValueAsBytes(json)).asReadOnlyBuffer();
         } catch (JsonProcessingException impossible) {
-            throw new IllegalStateException("a tree cannot be written", impossible);
+            throw new IllegalStateException("failed to serialize JSON", impossible);
         }
     }
 
@@ -76,7 +76,8 @@ public final class TableEventCodec implements EventCodec<TableEvent> {
             case "topic" ->
                 Optional.of(new TableEvent.TopicSet(
                         TopicId.parse(what.path("topic").asText())
-                                .orElseThrow(() -> new IllegalArgumentException("no id of a topic in " + what)),
+                                .orElseThrow(
+                                        () -> new IllegalArgumentException("missing or invalid topic ID in " + what)),
                         is == null ? null : TableJson.head(is)));
             case "columns" ->
                 Optional.of(new TableEvent.ColumnsSet(

@@ -56,7 +56,8 @@ final class PartitionAdmission {
                         ? Optional.<Refusal>empty()
                         : Optional.of(new Refusal(
                                 Reason.TRANSACTION_ABORTABLE,
-                                partition + " was not added to the transaction of '" + id + "': abort it.")))
+                                "Partition " + partition + " was not added to the transaction of '" + id
+                                        + "'. Abort the transaction.")))
                 .toList());
     }
 

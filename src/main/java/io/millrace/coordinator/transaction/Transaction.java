@@ -69,7 +69,7 @@ public record Transaction(
 
     /** Another producer, or another life of the same one; nothing is open. */
     Transaction taken(ProducerIdentity by, int newTimeoutMs, long nowMs) {
-        Invariants.check(state.isAtRest(), "taken over while %s", state);
+        Invariants.check(state.isAtRest(), "cannot reinitialize the producer in state %s", state);
         return new Transaction(
                 by,
                 producer.producerId(),
@@ -84,7 +84,7 @@ public record Transaction(
 
     /** More partitions, the first of which begin the transaction. */
     Transaction with(Collection<TopicPartition> added, int version, long nowMs) {
-        Invariants.check(!state.isPrepared(), "extended while %s", state);
+        Invariants.check(!state.isPrepared(), "cannot add partitions in state %s", state);
         NavigableSet<TopicPartition> all = sorted(partitions);
         all.addAll(added);
         return new Transaction(
@@ -115,7 +115,8 @@ public record Transaction(
 
     private Transaction prepared(
             TransactionState outcome, ProducerIdentity by, long freshProducerId, int version, long nowMs) {
-        Invariants.check(outcome.isPrepared() && !state.isPrepared(), "%s after %s", outcome, state);
+        Invariants.check(
+                outcome.isPrepared() && !state.isPrepared(), "cannot transition to %s from %s", outcome, state);
         return new Transaction(
                 by,
                 producer.producerId(),
@@ -130,7 +131,7 @@ public record Transaction(
 
     /** Every partition has its marker. */
     Transaction completed(long nowMs) {
-        Invariants.check(state.isPrepared(), "completed while %s", state);
+        Invariants.check(state.isPrepared(), "cannot complete a transaction in state %s", state);
         return new Transaction(
                 afterwards(),
                 producer.producerId(),

@@ -29,7 +29,7 @@ public final class TransactionCoordinator implements Coordinator<TransactionEven
 
     @Override
     public <R> Decision<TransactionEvent> decide(Command<R> command, ReplyToken<R> replyTo, long nowMs) {
-        Invariants.check(command instanceof TransactionCommand, "not a command for transactions: %s", command);
+        Invariants.check(command instanceof TransactionCommand, "not a transaction command: %s", command);
         Turn<TransactionEvent> turn = new Turn<>(nowMs, this::apply);
         router.decide((TransactionCommand<R>) command, replyTo, turn);
         return turn.decision();

@@ -96,7 +96,7 @@ public final class TransactionEventCodec implements EventCodec<TransactionEvent>
     @Override
     public Optional<String> missed(ByteBuffer key) {
         int kind = new RecordReader(key).readShort();
-        return kind == KIND ? Optional.empty() : Optional.of("kind " + kind);
+        return kind == KIND ? Optional.empty() : Optional.of("record type " + kind);
     }
 
     private static Transaction read(RecordReader value) {
@@ -136,7 +136,6 @@ public final class TransactionEventCodec implements EventCodec<TransactionEvent>
 
     private static TransactionState state(int code) {
         return TransactionState.ofStored(code)
-                .orElseThrow(
-                        () -> new IllegalArgumentException("there is no state " + code + " of a stored transaction"));
+                .orElseThrow(() -> new IllegalArgumentException("unknown transaction state " + code));
     }
 }

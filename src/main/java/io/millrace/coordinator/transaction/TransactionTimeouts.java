@@ -49,7 +49,8 @@ final class TransactionTimeouts {
 
     private void abort(String id, Transaction ongoing, OptionalLong freshProducerId, Turn<TransactionEvent> turn) {
         LOGGER.info(
-                "The transaction of '{}' (producer id {}, epoch {}) had its {} ms and is aborted",
+                "Aborting the transaction of '{}' (producer ID {}, epoch {}) because it exceeded its timeout"
+                        + " of {} ms",
                 id,
                 ongoing.producer().producerId(),
                 ongoing.producer().epoch(),

@@ -71,7 +71,6 @@ final class Waiting {
     private static Refusal concurrent(String transactionalId) {
         return new Refusal(
                 Reason.CONCURRENT_TRANSACTIONS,
-                "The outcome of the transaction before is still being written for '" + transactionalId
-                        + "': try again shortly.");
+                "The previous transaction of '" + transactionalId + "' is still completing. Retry shortly.");
     }
 }

@@ -37,12 +37,13 @@ final class Advice {
         if (foreign.find()) {
             String theirs = foreign.group();
             return Optional.ofNullable(OURS.get(theirs.toLowerCase(Locale.ROOT)))
-                    .map(ours -> "Write " + ours + " for " + theirs + ".");
+                    .map(ours -> "Use " + ours + " instead of " + theirs + ".");
         }
         return unknown.find()
-                ? Optional.of("There is no '" + unknown.group(1) + "'. A field of the value is written value."
-                        + unknown.group(1)
-                        + "; there are also key, key_text, value_text, headers, partition, offset, timestamp and size.")
+                ? Optional.of("Unknown variable '" + unknown.group(1)
+                        + "'. To refer to a field of the value, use value." + unknown.group(1)
+                        + ". The other variables are key, key_text, value_text, headers, partition, offset, timestamp"
+                        + " and size.")
                 : Optional.empty();
     }
 }

@@ -36,7 +36,7 @@ final class CelFilter implements RecordFilter {
         }
         return failed(
                 record,
-                "it has " + variables.sizeBytes() + " bytes, and expressions see records of at most "
+                "the record is " + variables.sizeBytes() + " bytes, and the maximum for filter expressions is "
                         + SizeClass.LARGE.maxBytes());
     }
 
@@ -46,7 +46,7 @@ final class CelFilter implements RecordFilter {
             if (result instanceof Boolean wanted) {
                 return wanted ? Verdict.ACCEPTED : Verdict.REJECTED;
             }
-            return failed(record, "the value of the expression is neither true nor false");
+            return failed(record, "the expression did not evaluate to a boolean");
         } catch (CelEvaluationException notApplicable) {
             return failed(record, String.valueOf(notApplicable.getMessage()));
         }

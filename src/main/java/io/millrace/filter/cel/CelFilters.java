@@ -94,8 +94,8 @@ public final class CelFilters {
             return new Faulty(
                     1,
                     MAX_EXPRESSION_CHARS + 1,
-                    "The expression has " + expression.length() + " characters; " + MAX_EXPRESSION_CHARS
-                            + " are allowed.");
+                    "The expression has " + expression.length() + " characters, and the maximum is "
+                            + MAX_EXPRESSION_CHARS + ".");
         }
         CelValidationResult result = COMPILER.compile(expression);
         if (result.hasError()) {
@@ -106,10 +106,7 @@ public final class CelFilters {
             CelType type = tree.getResultType();
             if (!type.equals(SimpleType.BOOL) && !type.equals(SimpleType.DYN)) {
                 return new Faulty(
-                        1,
-                        1,
-                        "The expression must be true or false for each record, but its value is of type " + type.name()
-                                + ".");
+                        1, 1, "The expression must evaluate to a boolean, but its type is " + type.name() + ".");
             }
             Map<SizeClass, CelRuntime.Program> programs = new EnumMap<>(SizeClass.class);
             for (SizeClass size : SizeClass.values()) {
@@ -144,8 +141,8 @@ public final class CelFilters {
         String text = UNWANTED_TOKEN
                 .matcher(message)
                 .replaceFirst("unexpected $1")
-                .replace("unexpected '<EOF>'", "it ends too early")
-                .replace("'<EOF>'", "the end")
+                .replace("unexpected '<EOF>'", "unexpected end of expression")
+                .replace("'<EOF>'", "end of expression")
                 .replace(" (in container '')", "")
                 .strip();
         return text.endsWith(".") ? text : text + ".";

@@ -131,7 +131,7 @@ final class UsedFields {
                 .findFirst();
         return text
                 + meant.map(sibling -> " Did you mean " + parent + "." + sibling + "?")
-                        .orElseGet(() -> " There are: "
+                        .orElseGet(() -> " Available fields: "
                                 + String.join(
                                         ", ",
                                         field.siblings.stream()

@@ -71,7 +71,7 @@ public final class ColumnReader {
         CRC32 checksum = new CRC32();
         checksum.update(compressed);
         if ((int) checksum.getValue() != header.integer(CHECKSUM)) {
-            throw new IOException("a page of column " + leaf.id() + " has a wrong checksum");
+            throw new IOException("a page of column " + leaf.id() + " has an invalid checksum");
         }
         return ByteBuffer.wrap(Zstd.decompress(compressed, header.integer(UNCOMPRESSED_SIZE)))
                 .order(ByteOrder.LITTLE_ENDIAN);

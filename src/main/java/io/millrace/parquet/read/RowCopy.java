@@ -48,7 +48,7 @@ public final class RowCopy {
         RowCopy copy = new RowCopy(source.schema(), target);
         columns.forEach(column -> copy.route(column, null));
         if (copy.routes.size() != source.schema().leaves().size()) {
-            throw new IOException("a data file has columns that its table does not have");
+            throw new IOException("a data file has columns that are not in the table schema");
         }
         for (int firstRow = 0; source.nextGroup(); firstRow += source.groupRows()) {
             copy.copyGroup(source, skipped.get(firstRow, firstRow + source.groupRows()));
@@ -103,7 +103,7 @@ public final class RowCopy {
     private static void copyRow(ColumnReader reader, Route route, boolean isKept) throws IOException {
         do {
             if (!reader.next()) {
-                throw new IOException("column " + route.columnId() + " ends before its row group does");
+                throw new IOException("column " + route.columnId() + " has fewer rows than its row group");
             }
             if (isKept) {
                 reader.copyTo(route.leaf());

@@ -29,7 +29,7 @@ record AvroBlocks(AvroPart.Reader value, boolean hasKeys) implements AvroPart.Re
                     throw misfit.atIndex(index);
                 }
                 if (input.position() == before && ++emptyElements > MAX_EMPTY_ELEMENTS) {
-                    throw new MisfitException("more than " + MAX_EMPTY_ELEMENTS + " elements that take no bytes");
+                    throw new MisfitException("more than " + MAX_EMPTY_ELEMENTS + " zero-length elements");
                 }
             }
         }

@@ -29,7 +29,7 @@ final class AvroInput {
     int readInt() throws MisfitException {
         long value = readLong();
         if (value != (int) value) {
-            throw new MisfitException("an int is out of its range");
+            throw new MisfitException("an int value is out of range");
         }
         return (int) value;
     }
@@ -44,7 +44,7 @@ final class AvroInput {
                 return (value >>> 1) ^ -(value & 1);
             }
         }
-        throw new MisfitException("a number has more than " + MAX_VARINT_BYTES + " bytes");
+        throw new MisfitException("a varint is longer than " + MAX_VARINT_BYTES + " bytes");
     }
 
     /** How many elements a list or a map has next; a negative size has the block's length in bytes behind it. */
@@ -69,7 +69,8 @@ final class AvroInput {
     byte[] readBytes() throws MisfitException {
         long length = readLong();
         if (length < 0 || length > bytes.remaining()) {
-            throw new MisfitException("a length of " + length + " bytes, but " + bytes.remaining() + " are left");
+            throw new MisfitException(
+                    "invalid length of " + length + " bytes with " + bytes.remaining() + " remaining");
         }
         return readFixed((int) length);
     }
@@ -83,7 +84,7 @@ final class AvroInput {
     /** Moves on by a number of bytes. */
     private ByteBuffer take(int count) throws MisfitException {
         if (count > bytes.remaining()) {
-            throw new MisfitException("the bytes end too early");
+            throw new MisfitException("unexpected end of data");
         }
         return bytes.position(bytes.position() + count);
     }

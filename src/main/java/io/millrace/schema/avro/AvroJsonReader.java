@@ -67,8 +67,7 @@ final class AvroJsonReader {
 
     private static void expect(boolean fits, Schema schema, JsonNode value) throws MisfitException {
         if (!fits) {
-            throw new MisfitException(
-                    "the schema wants " + described(schema) + ", but there is " + JsonTrees.kind(value));
+            throw new MisfitException("expected " + described(schema) + ", but found " + JsonTrees.kind(value));
         }
     }
 
@@ -133,9 +132,8 @@ final class AvroJsonReader {
         expect(value.isTextual(), schema, value);
         String text = value.textValue();
         if (text.chars().anyMatch(each -> each > 0xFF)) {
-            throw new MisfitException(
-                    "bytes are written with one character from \\u0000 to \\u00ff for each, but there is \""
-                            + text.substring(0, Math.min(text.length(), 40)) + "\"");
+            throw new MisfitException("expected one character from \\u0000 to \\u00ff per byte, but found \""
+                    + text.substring(0, Math.min(text.length(), 40)) + "\"");
         }
         return text.getBytes(StandardCharsets.ISO_8859_1);
     }
@@ -155,7 +153,7 @@ final class AvroJsonReader {
                 return LogicalValues.bytes(schema, new BigDecimal(value.textValue()));
             } catch (NumberFormatException notDecimal) {
                 throw new MisfitException(
-                        "a decimal is written as a number such as 12.50, but there is " + JsonTrees.kind(value));
+                        "expected a decimal as a number such as 12.50, but found " + JsonTrees.kind(value));
             }
         }
         return LogicalValues.fixed(schema, value.textValue());
@@ -163,8 +161,8 @@ final class AvroJsonReader {
 
     private void writeFixed(Schema schema, byte[] bytes) throws MisfitException {
         if (bytes.length != schema.getFixedSize()) {
-            throw new MisfitException(
-                    described(schema) + " has " + schema.getFixedSize() + " bytes, but there are " + bytes.length);
+            throw new MisfitException(described(schema) + " requires " + schema.getFixedSize()
+                    + " bytes, but the value has " + bytes.length);
         }
         output.writeFixed(bytes);
     }
@@ -172,9 +170,9 @@ final class AvroJsonReader {
     private void writeEnum(Schema schema, JsonNode value) throws MisfitException {
         expect(value.isTextual(), schema, value);
         if (!schema.hasEnumSymbol(value.textValue())) {
-            throw new MisfitException(
-                    described(schema) + " has no " + JsonTrees.kind(value).substring("the text ".length()) + "; it has "
-                            + Names.list(schema.getEnumSymbols()));
+            throw new MisfitException(described(schema) + " has no symbol "
+                    + JsonTrees.kind(value).substring("the string ".length()) + ". Valid symbols: "
+                    + Names.list(schema.getEnumSymbols()));
         }
         output.writeLong(schema.getEnumOrdinal(value.textValue()));
     }
@@ -243,7 +241,7 @@ final class AvroJsonReader {
         } else if (field.schema().isNullable()) {
             write(field.schema(), DefaultValues.tree(null));
         } else {
-            throw new MisfitException("it is missing, and the schema has no default for it");
+            throw new MisfitException("the field is missing and has no default value");
         }
     }
 
@@ -251,13 +249,13 @@ final class AvroJsonReader {
         for (Iterator<String> names = value.fieldNames(); names.hasNext(); ) {
             String name = names.next();
             if (schema.getField(name) == null) {
-                return new MisfitException(described(schema) + " has no field " + name + "; it has "
+                return new MisfitException(described(schema) + " has no field " + name + ". Valid fields: "
                         + Names.list(schema.getFields().stream()
                                 .map(Schema.Field::name)
                                 .toList()));
             }
         }
-        throw new IllegalStateException("all fields are known");
+        throw new IllegalStateException("no unknown field found");
     }
 
     private void writeUnion(Schema schema, JsonNode value) throws MisfitException {
@@ -287,16 +285,16 @@ final class AvroJsonReader {
         if (best != null && (best.depth() > 0 || schema.getTypes().size() == 1)) {
             throw best;
         }
-        throw new MisfitException("the schema wants "
+        throw new MisfitException("expected "
                 + Names.either(schema.getTypes().stream()
                         .map(AvroJsonReader::described)
-                        .toList()) + ", but there is "
-                + JsonTrees.kind(value));
+                        .toList()) + ", but found " + JsonTrees.kind(value));
     }
 
     private void tryBranch(Schema schema, int index, JsonNode value) throws MisfitException {
         if (++tries > MAX_TRIES) {
-            throw new MisfitException("too many types of unions were tried; name them, as in {\"string\": \"…\"}");
+            throw new MisfitException(
+                    "too many union branches were tried. Specify the branch, as in {\"string\": \"…\"}");
         }
         output.writeLong(index);
         write(schema.getTypes().get(index), value);

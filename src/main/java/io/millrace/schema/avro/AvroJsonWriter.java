@@ -77,7 +77,7 @@ final class AvroJsonWriter {
     private int index(int count, String of) throws MisfitException {
         long index = input.readLong();
         if (index < 0 || index >= count) {
-            throw new MisfitException("number " + index + " of " + of + ", which has " + count);
+            throw new MisfitException("index " + index + " is out of range for " + of + " of size " + count);
         }
         return (int) index;
     }
@@ -101,7 +101,7 @@ final class AvroJsonWriter {
 
     private void countEmpty(int before) throws MisfitException {
         if (input.position() == before && ++emptyElements > MAX_EMPTY_ELEMENTS) {
-            throw new MisfitException("more than " + MAX_EMPTY_ELEMENTS + " elements that take no bytes");
+            throw new MisfitException("more than " + MAX_EMPTY_ELEMENTS + " zero-length elements");
         }
     }
 

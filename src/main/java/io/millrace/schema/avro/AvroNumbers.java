@@ -36,7 +36,8 @@ final class AvroNumbers {
             case "time-millis", "time-micros" ->
                 new AvroPart(Plain.TEXT, (input, cell, level) -> {
                     long value = input.readLong();
-                    cell.put(level, text(LogicalValues.text(logicalType, value), value + " is no time of a day"));
+                    cell.put(
+                            level, text(LogicalValues.text(logicalType, value), value + " is not a valid time of day"));
                 });
             default -> number(schema.getType() == Schema.Type.INT ? Plain.INT : Plain.LONG, 1, 1);
         };
@@ -85,7 +86,8 @@ final class AvroNumbers {
                 byte[] unscaled = read(input, fixedBytes);
                 if (unscaled.length > safeBytes
                         && new BigInteger(unscaled).abs().compareTo(limit) >= 0) {
-                    throw new MisfitException("a decimal has more than its " + decimal.getPrecision() + " digits");
+                    throw new MisfitException(
+                            "the decimal exceeds its precision of " + decimal.getPrecision() + " digits");
                 }
                 cell.put(level, unscaled);
             });
@@ -94,12 +96,12 @@ final class AvroNumbers {
             case "decimal", "big-decimal" ->
                 new AvroPart(Plain.TEXT, (input, cell, level) -> {
                     Optional<BigDecimal> number = LogicalValues.decimal(schema, read(input, fixedBytes));
-                    cell.put(level, text(number.map(BigDecimal::toPlainString), "the bytes are no decimal"));
+                    cell.put(level, text(number.map(BigDecimal::toPlainString), "the bytes are not a valid decimal"));
                 });
             case "uuid", "duration" ->
                 new AvroPart(Plain.TEXT, (input, cell, level) -> {
                     Optional<String> text = LogicalValues.text(schema, read(input, fixedBytes));
-                    cell.put(level, text(text, "the bytes are no " + LogicalValues.name(schema)));
+                    cell.put(level, text(text, "the bytes are not a valid " + LogicalValues.name(schema)));
                 });
             default -> new AvroPart(Plain.BYTES, (input, cell, level) -> cell.put(level, read(input, fixedBytes)));
         };

@@ -49,7 +49,7 @@ public final class AvroParser {
         Matcher unknown = UNKNOWN.matcher(message);
         return unknown.find()
                 ? unknown.group(1)
-                        + " is defined neither here nor in a reference. Register its schema first and name it as a"
+                        + " is not defined in the schema or its references. Register its schema first and add it as a"
                         + " reference"
                 : message;
     }

@@ -38,7 +38,7 @@ final class AvroRows implements RowFormat {
         AvroInput input = new AvroInput(payload.payload());
         root().reader().read(input, cell, 0);
         if (input.remaining() > 0) {
-            throw new MisfitException(input.remaining() + " bytes are left behind the value");
+            throw new MisfitException(input.remaining() + " trailing bytes after the value");
         }
     }
 }

@@ -35,17 +35,18 @@ final class AvroRules {
         Schema writer = found.getWriterFragment();
         String problem = switch (found.getType()) {
             case NAME_MISMATCH ->
-                reader.getFullName() + " has another name there, " + writer.getFullName()
-                        + "; an alias would make them one";
+                reader.getFullName() + " is named " + writer.getFullName()
+                        + " in the writer schema. Add an alias to match them";
             case FIXED_SIZE_MISMATCH ->
-                reader.getFullName() + " has " + reader.getFixedSize() + " bytes instead of " + writer.getFixedSize();
+                "fixed " + reader.getFullName() + " has " + reader.getFixedSize() + " bytes in the reader schema, but "
+                        + writer.getFixedSize() + " in the writer schema";
             case MISSING_ENUM_SYMBOLS ->
-                "enum " + reader.getFullName() + " lacks the symbols " + message + " and has no default";
+                "enum " + reader.getFullName() + " is missing the symbols " + message + " and has no default";
             case READER_FIELD_MISSING_DEFAULT_VALUE ->
                 "field " + message + " of " + reader.getFullName()
-                        + " is not in what was written, and it has no default";
-            case TYPE_MISMATCH -> typeName(writer) + " was written where " + typeName(reader) + " is read";
-            case MISSING_UNION_BRANCH -> "the union that is read does not hold all that was written (" + message + ")";
+                        + " is missing from the writer schema and has no default value";
+            case TYPE_MISMATCH -> "writer type " + typeName(writer) + " cannot be read as " + typeName(reader);
+            case MISSING_UNION_BRANCH -> "the reader union does not cover all writer types (" + message + ")";
         };
         return "at " + (found.getLocation().isEmpty() ? "/" : found.getLocation()) + ": " + problem + ".";
     }

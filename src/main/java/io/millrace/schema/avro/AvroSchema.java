@@ -62,7 +62,7 @@ final class AvroSchema implements ParsedSchema {
             String text = NormalForm.of(JsonTrees.parse(canonical)).toString();
             return AvroParser.parse(text, ordered, referenced, false);
         } catch (MisfitException impossible) {
-            throw new IllegalStateException("The normal form of a schema is none: " + canonical, impossible);
+            throw new IllegalStateException("The canonical form of the schema is invalid: " + canonical, impossible);
         }
     }
 
@@ -93,13 +93,13 @@ final class AvroSchema implements ParsedSchema {
             JsonText text = new JsonText();
             new AvroJsonWriter(input, text.generator(), form).write(schema);
             if (input.remaining() > 0) {
-                throw new MisfitException(input.remaining() + " bytes are left behind the value");
+                throw new MisfitException(input.remaining() + " trailing bytes after the value");
             }
             return Outcome.done(text.complete());
         } catch (MisfitException | IOException unreadable) {
             return Outcome.refused(
                     Reason.INVALID_RECORD,
-                    "The bytes are not what " + described() + " describes: " + Quoted.ended(unreadable.getMessage()));
+                    "The data cannot be decoded with " + described() + ": " + Quoted.ended(unreadable.getMessage()));
         }
     }
 
@@ -111,7 +111,7 @@ final class AvroSchema implements ParsedSchema {
         } catch (MisfitException misfit) {
             return Outcome.refused(
                     Reason.INVALID_RECORD,
-                    "The value does not fit " + described() + ": " + Quoted.ended(misfit.getMessage()));
+                    "The value does not match " + described() + ": " + Quoted.ended(misfit.getMessage()));
         }
     }
 

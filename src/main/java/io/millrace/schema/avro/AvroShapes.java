@@ -58,7 +58,7 @@ final class AvroShapes {
     private static int index(AvroInput input, int count, String of) throws MisfitException {
         long index = input.readLong();
         if (index < 0 || index >= count) {
-            throw new MisfitException("number " + index + " of " + of + ", which has " + count);
+            throw new MisfitException("index " + index + " is out of range for " + of + " of size " + count);
         }
         return (int) index;
     }

@@ -95,8 +95,8 @@ final class LogicalValues {
                         default -> null;
                     });
         } catch (DateTimeException | ArithmeticException unreadable) {
-            throw new MisfitException("a " + logicalType + " is written as " + example(logicalType)
-                    + " or as the number that it is stored in, not as \"" + text + "\"");
+            throw new MisfitException("expected a " + logicalType + " such as " + example(logicalType)
+                    + " or its underlying number, but found \"" + text + "\"");
         }
     }
 
@@ -132,8 +132,8 @@ final class LogicalValues {
     static Optional<byte[]> bytes(Schema schema, BigDecimal number) throws MisfitException {
         if (schema.getLogicalType() instanceof LogicalTypes.Decimal decimal) {
             if (number.precision() - number.scale() > decimal.getPrecision() - decimal.getScale()) {
-                throw new MisfitException("a decimal of " + decimal.getPrecision() + " digits, " + decimal.getScale()
-                        + " of them behind the point, does not hold the number");
+                throw new MisfitException("the number is out of range for a decimal with precision "
+                        + decimal.getPrecision() + " and scale " + decimal.getScale());
             }
             return Optional.of(padded(schema, unscaled(number, decimal.getScale())));
         }
@@ -152,7 +152,7 @@ final class LogicalValues {
                     .unscaledValue()
                     .toByteArray();
         } catch (ArithmeticException tooPrecise) {
-            throw new MisfitException("a decimal with " + scale + " digits behind the point does not hold the number");
+            throw new MisfitException("the number has too many fractional digits for a decimal with scale " + scale);
         }
     }
 
@@ -162,8 +162,8 @@ final class LogicalValues {
             return number;
         }
         if (schema.getFixedSize() < number.length) {
-            throw new MisfitException("the number needs " + number.length + " bytes, " + schema.getFullName() + " has "
-                    + schema.getFixedSize());
+            throw new MisfitException("the number requires " + number.length + " bytes, but " + schema.getFullName()
+                    + " has " + schema.getFixedSize());
         }
         byte[] padded = new byte[schema.getFixedSize()];
         java.util.Arrays.fill(padded, (byte) (number[0] < 0 ? -1 : 0));
@@ -203,10 +203,9 @@ final class LogicalValues {
                 default -> Optional.empty();
             };
         } catch (IllegalArgumentException | DateTimeException | ArithmeticException unreadable) {
-            throw new MisfitException("a " + name(schema) + " is written as "
+            throw new MisfitException("expected a " + name(schema) + " such as "
                     + (name(schema).equals("uuid") ? "6ba7b810-9dad-11d1-80b4-00c04fd430c8" : "P1M2DT3.5S")
-                    + ", not as \""
-                    + text + "\"");
+                    + ", but found \"" + text + "\"");
         }
     }
 
@@ -224,7 +223,7 @@ final class LogicalValues {
 
     private static int unsigned(long value) {
         if (value < 0 || value > 0xFFFF_FFFFL) {
-            throw new ArithmeticException("not a 32-bit number without sign");
+            throw new ArithmeticException("not an unsigned 32-bit integer");
         }
         return (int) value;
     }

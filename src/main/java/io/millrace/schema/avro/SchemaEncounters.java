@@ -33,9 +33,8 @@ final class SchemaEncounters {
             Schema[] next = encounters.open.remove(encounters.open.size() - 1);
             encounters.follow(next[0], next[1]);
             if (encounters.seen.size() > MOST) {
-                throw new MisfitException(
-                        "the two schemas are too large to be compared: each type of a union meets each one of"
-                                + " the other, and that makes more than " + MOST + " pairs");
+                throw new MisfitException("the schemas are too large to compare: their unions yield more than " + MOST
+                        + " pairs of branches");
             }
         }
     }

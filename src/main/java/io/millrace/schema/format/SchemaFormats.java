@@ -42,7 +42,7 @@ public final class SchemaFormats {
     private static Outcome<ParsedSchema> parse(SchemaText sent, ReferenceLookup lookup, boolean strict) {
         SchemaText text = withoutMark(sent);
         if (text.text().length() > MAX_CHARS) {
-            return refused(text, "it has " + text.text().length() + " characters, and " + MAX_CHARS + " are the most");
+            return refused(text, "it has " + text.text().length() + " characters, and the maximum is " + MAX_CHARS);
         }
         try {
             return Outcome.done(
@@ -54,7 +54,7 @@ public final class SchemaFormats {
         } catch (MisfitException misfit) {
             return refused(text, misfit.getMessage());
         } catch (StackOverflowError tooDeep) { // Types that lead to types need no deep text.
-            return refused(text, "its types lead to each other in too many steps");
+            return refused(text, "its type references are nested too deeply");
         }
     }
 
@@ -66,7 +66,6 @@ public final class SchemaFormats {
     }
 
     private static Outcome<ParsedSchema> refused(SchemaText text, String why) {
-        return Outcome.refused(
-                Reason.INVALID_REQUEST, "The " + text.type() + " schema cannot be used: " + Quoted.ended(why));
+        return Outcome.refused(Reason.INVALID_REQUEST, "Invalid " + text.type() + " schema: " + Quoted.ended(why));
     }
 }

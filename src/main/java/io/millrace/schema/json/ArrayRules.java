@@ -25,13 +25,13 @@ final class ArrayRules {
         boolean isUnique = written.all("uniqueItems").anyMatch(JsonNode::asBoolean)
                 || most.filter(count -> count.compareTo(BigDecimal.ONE) <= 0).isPresent();
         if (json.path("uniqueItems").asBoolean() && !isUnique) {
-            problems.add("at " + path + "/uniqueItems: the same element may have been written twice.");
+            problems.add("at " + path + "/uniqueItems: the writer schema allows duplicate items.");
         }
         if (json.has("contains") && !hasEnough(part, written)) {
-            problems.add("at " + path + "/contains: lists without such elements may have been written.");
+            problems.add("at " + path + "/contains: the writer schema allows arrays with too few matching items.");
         }
         if (json.path("maxContains").isNumber() && json.has("contains") && !hasFew(part, written)) {
-            problems.add("at " + path + "/maxContains: lists with more such elements may have been written.");
+            problems.add("at " + path + "/maxContains: the writer schema allows arrays with more matching items.");
         }
     }
 

@@ -20,7 +20,7 @@ final class CountedNodes extends JsonNodeFactory {
         private static final long serialVersionUID = 1L;
 
         TooOften() {
-            super("too many looks", null, false, false);
+            super("too many node visits", null, false, false);
         }
     }
 

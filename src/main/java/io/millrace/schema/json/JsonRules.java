@@ -133,10 +133,10 @@ final class JsonRules {
             return List.of();
         }
         if (before != null) {
-            return List.of("at " + path + ": what was written cannot be told from what is excluded.");
+            return List.of("at " + path + ": cannot determine whether the writer schema allows excluded values.");
         }
         if (comparisons.incrementAndGet() > MAX_COMPARISONS || open.size() > MAX_DEPTH) {
-            throw new MisfitException("they have too many alternatives within each other");
+            throw new MisfitException("they have too many nested alternatives");
         }
         open.put(question, depth);
         List<String> problems = new ArrayList<>();
@@ -200,7 +200,7 @@ final class JsonRules {
 
     private void part(Subschema part, Written written, String path, List<String> problems) throws MisfitException {
         if (part.isNothing()) {
-            problems.add("at " + path + ": nothing is allowed here any more.");
+            problems.add("at " + path + ": the reader schema allows no value here.");
             return;
         }
         Set<JsonType> types = written.types();
@@ -208,14 +208,14 @@ final class JsonRules {
             Set<JsonType> lost = EnumSet.copyOf(types);
             lost.removeAll(JsonType.named(part.json().get("type")));
             if (!lost.isEmpty()) {
-                problems.add("at " + path + ": "
-                        + JsonType.list(JsonType.named(part.json().get("type"))) + " is read, but "
-                        + JsonType.list(types) + " may have been written.");
+                problems.add("at " + path + ": the reader schema expects "
+                        + JsonType.list(JsonType.named(part.json().get("type"))) + ", but the writer schema allows "
+                        + JsonType.list(types) + ".");
                 return;
             }
         }
         if (exact && Keywords.UNCHECKED.stream().anyMatch(part.json()::has)) {
-            problems.add("at " + path + ": others may check the format.");
+            problems.add("at " + path + ": other validators may enforce the format.");
         }
         scalars.check(part, written, types, path, problems);
         if (types.contains(JsonType.OBJECT)) {
@@ -248,13 +248,13 @@ final class JsonRules {
         }
         if (taken < 0) {
             problems.add(
-                    "at " + path + "/" + keyword + ": none of the alternatives takes all that may have been written"
-                            + (closest.isEmpty() ? "." : "; the closest one does not because, " + closest.get(0)));
+                    "at " + path + "/" + keyword + ": no alternative accepts all values that the writer schema allows"
+                            + (closest.isEmpty() ? "." : ". The closest alternative fails " + closest.get(0)));
         }
         for (int index = 0; index < alternatives.size() && taken >= 0 && keyword.equals("oneOf"); index++) {
             if (index != taken && fitsToo(part.at(alternatives.get(index)), written)) {
-                problems.add("at " + path + "/oneOf: what was written fits the alternatives " + taken + " and " + index
-                        + " at once, and only one of them may fit.");
+                problems.add("at " + path + "/oneOf: the writer schema allows values that match both alternatives "
+                        + taken + " and " + index + ", but exactly one must match.");
                 return;
             }
         }
@@ -270,7 +270,7 @@ final class JsonRules {
         if (json.has("not")
                 && !isKnown(part, List.of("not"), written)
                 && !exclusions.isExcluded(part.at(json.get("not")), written)) {
-            problems.add("at " + path + "/not: what is excluded here may have been written.");
+            problems.add("at " + path + "/not: the writer schema allows values that are excluded here.");
         }
         if (!json.has("if") || isKnown(part, CONDITION, written)) {
             return;

@@ -86,7 +86,7 @@ final class JsonSchema implements ParsedSchema {
         } catch (MisfitException notJson) {
             return Outcome.refused(
                     Reason.INVALID_RECORD,
-                    "The bytes are no JSON, which their schema describes: " + Quoted.ended(notJson.getMessage()));
+                    "The data has a JSON schema but is not valid JSON: " + Quoted.ended(notJson.getMessage()));
         }
     }
 
@@ -103,7 +103,7 @@ final class JsonSchema implements ParsedSchema {
         } catch (MisfitException misfit) {
             return Outcome.refused(
                     Reason.INVALID_RECORD,
-                    "The value does not fit the JSON schema"
+                    "The value does not match the JSON schema"
                             + name().map(title -> " " + title).orElse("") + ": " + Quoted.ended(misfit.getMessage()));
         }
     }

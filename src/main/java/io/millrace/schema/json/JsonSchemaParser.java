@@ -38,7 +38,7 @@ public final class JsonSchemaParser {
     private static JsonNode root(String text) throws MisfitException {
         JsonNode root = JsonTrees.parseSchema(text);
         if (!root.isObject() && !root.isBoolean()) {
-            throw new MisfitException("a schema is an object, true or false, and not " + JsonTrees.kind(root));
+            throw new MisfitException("a schema must be an object or a boolean, but found " + JsonTrees.kind(root));
         }
         return root;
     }

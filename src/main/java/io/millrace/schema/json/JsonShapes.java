@@ -103,7 +103,7 @@ final class JsonShapes {
             return new JsonPart(Plain.DOUBLE, (value, cell, level) -> {
                 require(value.isNumber(), "a number", value);
                 if (Double.isInfinite(value.doubleValue())) {
-                    throw new MisfitException("a number is larger than a column of double can have");
+                    throw new MisfitException("the number is out of range for a double column");
                 }
                 cell.put(level, value.doubleValue());
             });
@@ -122,16 +122,16 @@ final class JsonShapes {
 
     private static void require(boolean fits, String wanted, JsonNode value) throws MisfitException {
         if (!fits) {
-            throw new MisfitException("there is " + JsonTrees.kind(value) + " where " + wanted + " belongs");
+            throw new MisfitException("expected " + wanted + ", but found " + JsonTrees.kind(value));
         }
     }
 
     private static void whole(JsonNode value, Cell cell, int level) throws MisfitException {
-        require(value.isNumber(), "a whole number", value);
+        require(value.isNumber(), "an integer", value);
         try {
             cell.put(level, value.decimalValue().longValueExact());
         } catch (ArithmeticException notWhole) {
-            throw new MisfitException(JsonTrees.kind(value) + " is not whole, or has more than 64 bits");
+            throw new MisfitException(JsonTrees.kind(value) + " is not a 64-bit integer");
         }
     }
 
@@ -158,7 +158,7 @@ final class JsonShapes {
 
     private static JsonPart elements(JsonPart element) {
         return new JsonPart(new Elements(element.shape()), (value, cell, level) -> {
-            require(value.isArray(), "a list", value);
+            require(value.isArray(), "an array", value);
             for (int index = 0; index < value.size(); index++) {
                 try {
                     element.readAny(value.get(index), cell.element(), index == 0 ? level : cell.elementLevel());

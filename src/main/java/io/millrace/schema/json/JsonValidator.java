@@ -83,9 +83,10 @@ final class JsonValidator {
                 throw new MisfitException(sentence(errors));
             }
         } catch (CountedNodes.TooOften endless) {
-            throw new MisfitException("the schema looks at each field so often that this would take too long");
+            throw new MisfitException(
+                    "validation would take too long because the schema evaluates each field too many times");
         } catch (SchemaException invalid) {
-            throw new MisfitException("the schema itself is broken: " + invalid.getMessage());
+            throw new MisfitException("the schema is invalid: " + invalid.getMessage());
         }
     }
 

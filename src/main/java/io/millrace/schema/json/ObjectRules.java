@@ -38,7 +38,7 @@ final class ObjectRules {
         required(part, written, path, problems);
         dependencies(part, written, path, problems);
         if (json.has("propertyNames") && !takesNames(part, written)) {
-            problems.add("at " + path + "/propertyNames: other names may have been written.");
+            problems.add("at " + path + "/propertyNames: the writer schema allows other property names.");
         }
         int least = written.required().size();
         Optional<BigDecimal> minimum = Stream.concat(
@@ -65,8 +65,8 @@ final class ObjectRules {
         if (value.parts().isEmpty() && !schema.isAnything()) {
             if (!rules.takesWithin(schema, value)) {
                 problems.add("at " + place
-                        + ": the field is new, and anything may have been written there, since fields that were"
-                        + " not named were allowed; additionalProperties: false would have forbidden them.");
+                        + ": the property was added to an open content model, so existing data can have any value for"
+                        + " it. The writer schema does not set additionalProperties: false.");
             }
         } else {
             problems.addAll(rules.within(schema, value, place));
@@ -121,17 +121,18 @@ final class ObjectRules {
         }
         for (String name : written.properties()) {
             if (!named.hasProperty(name) && !rules.takesWithin(schema, written.property(name))) {
-                problems.add("at " + place + ": field " + name + " may have been written and is not taken any more.");
+                problems.add("at " + place + ": the writer schema allows property " + name
+                        + ", but the reader schema does not.");
             }
         }
         for (String pattern : written.patterns()) {
             if (!named.patterns().contains(pattern) && !rules.takesWithin(schema, written.pattern(pattern))) {
-                problems.add("at " + place + ": fields that match " + pattern + " may have been written.");
+                problems.add("at " + place + ": the writer schema allows properties that match " + pattern + ".");
             }
         }
         if (!rules.takesWithin(schema, written.otherProperty())) {
             problems.add(
-                    "at " + place + ": fields that were not named may have been written, and are not taken any more.");
+                    "at " + place + ": the writer schema allows additional properties that the reader schema rejects.");
         }
     }
 
@@ -139,8 +140,8 @@ final class ObjectRules {
         Set<String> known = written.required();
         for (JsonNode name : part.json().path("required")) {
             if (!known.contains(name.asText()) && !hasDefault(part, name.asText())) {
-                problems.add("at " + path + "/required: field " + name.asText()
-                        + " may be missing in what was written, and it has no default.");
+                problems.add("at " + path + "/required: property " + name.asText()
+                        + " is not required by the writer schema and has no default value.");
             }
         }
     }
@@ -168,7 +169,7 @@ final class ObjectRules {
                 if (keyword.equals("dependentSchemas")) {
                     problems.addAll(rules.compare(part.at(dependency.getValue()), those, place));
                 } else if (!those.required().containsAll(texts(dependency.getValue()))) {
-                    problems.add("at " + place + ": the fields that it needs may be missing in what was written.");
+                    problems.add("at " + place + ": the dependent properties are not required by the writer schema.");
                 }
             }
         }

@@ -131,8 +131,8 @@ final class Resources {
                 : resource(resolve(from.address(), file), file)
                         .orElseThrow(
                                 () -> new MisfitException(
-                                        "$ref names \"" + reference
-                                                + "\", which is not among its references; register that schema first and name it as a reference"));
+                                        "$ref \"" + reference
+                                                + "\" is not among the schema's references. Register that schema first and add it as a reference"));
         String name = URLDecoder.decode(place.replace("+", "%2B"), StandardCharsets.UTF_8);
         Place found = name.isEmpty() || name.startsWith("/")
                 ? at(resource, name)
@@ -140,7 +140,7 @@ final class Resources {
                         resource,
                         resource.anchors().getOrDefault(name, resource.root().path("")));
         if (found.schema().isMissingNode()) {
-            throw new MisfitException("$ref names \"" + reference + "\", and there is nothing of that name");
+            throw new MisfitException("$ref \"" + reference + "\" cannot be resolved");
         }
         return found;
     }

@@ -21,8 +21,7 @@ final class ScalarRules {
             boolean isOnlyNull = types.equals(EnumSet.of(JsonType.NULL))
                     && allowed(json, keyword).stream().anyMatch(JsonNode::isNull);
             if (json.has(keyword) && !isOnlyNull) {
-                problems.add(
-                        "at " + path + "/" + keyword + ": other values than the listed ones may have been written.");
+                problems.add("at " + path + "/" + keyword + ": the writer schema allows values that are not listed.");
             }
         }
         Set<JsonType> numbers = EnumSet.copyOf(types);
@@ -49,8 +48,8 @@ final class ScalarRules {
             atMost(json, "maxLength", written.smallest("maxLength"), path, problems);
             boolean isSame = written.all("pattern").anyMatch(json.path("pattern")::equals);
             if (json.has("pattern") && !isSame) {
-                problems.add(
-                        "at " + path + "/pattern: texts that were written need not match " + json.get("pattern") + ".");
+                problems.add("at " + path + "/pattern: the writer schema allows strings that may not match "
+                        + json.get("pattern") + ".");
             }
         }
     }
@@ -60,15 +59,15 @@ final class ScalarRules {
         for (JsonNode value : values) {
             for (String keyword : new String[] {"enum", "const"}) {
                 if (json.has(keyword) && !SameValue.isIn(allowed(json, keyword), value)) {
-                    problems.add(
-                            "at " + path + "/" + keyword + ": " + value + " may have been written and is not listed.");
+                    problems.add("at " + path + "/" + keyword + ": the writer schema allows " + value
+                            + ", which is not listed.");
                     return;
                 }
             }
             Optional<String> refusing = refusing(json, value);
             if (refusing.isPresent()) {
-                problems.add("at " + path + "/" + refusing.get() + ": " + value
-                        + " may have been written and does not fit " + json.get(refusing.get()) + ".");
+                problems.add("at " + path + "/" + refusing.get() + ": the writer schema allows " + value
+                        + ", which violates the constraint " + json.get(refusing.get()) + ".");
                 return;
             }
         }
@@ -161,8 +160,9 @@ final class ScalarRules {
 
     private static void bound(Bound read, List<Bound> written, String path, List<String> problems) {
         if (read.value().isPresent() && written.stream().noneMatch(known -> known.implies(read))) {
-            problems.add("at " + path + "/" + read.keyword() + ": " + (read.sign() > 0 ? "smaller" : "larger")
-                    + " numbers than " + read.value().get() + " may have been written.");
+            problems.add("at " + path + "/" + read.keyword() + ": the writer schema allows numbers "
+                    + (read.sign() > 0 ? "smaller" : "larger") + " than "
+                    + read.value().get() + ".");
         }
     }
 
@@ -175,8 +175,8 @@ final class ScalarRules {
         boolean holds = written.all("multipleOf").anyMatch(known -> isMultiple(known, divisor))
                 || (numbers.equals(EnumSet.of(JsonType.INTEGER)) && isMultiple(BigDecimal.ONE, divisor.decimalValue()));
         if (!holds) {
-            problems.add("at " + path + "/multipleOf: numbers that are no multiple of " + divisor
-                    + " may have been written.");
+            problems.add("at " + path + "/multipleOf: the writer schema allows numbers that are not a multiple of "
+                    + divisor + ".");
         }
     }
 
@@ -195,7 +195,7 @@ final class ScalarRules {
                 && wanted.decimalValue().signum() > 0
                 && known.filter(value -> value.compareTo(wanted.decimalValue()) >= 0)
                         .isEmpty()) {
-            problems.add("at " + path + "/" + keyword + ": less than " + wanted + " may have been written.");
+            problems.add("at " + path + "/" + keyword + ": the writer schema allows fewer than " + wanted + ".");
         }
     }
 
@@ -204,7 +204,7 @@ final class ScalarRules {
         if (wanted.isNumber()
                 && known.filter(value -> value.compareTo(wanted.decimalValue()) <= 0)
                         .isEmpty()) {
-            problems.add("at " + path + "/" + keyword + ": more than " + wanted + " may have been written.");
+            problems.add("at " + path + "/" + keyword + ": the writer schema allows more than " + wanted + ".");
         }
     }
 }

@@ -64,7 +64,7 @@ final class SchemaReach {
     private long count(Subschema schema, int depth) throws MisfitException {
         Long known = counts.get(schema);
         if (known != null && known == OPEN) {
-            throw new MisfitException("a $ref leads back to itself, with nothing but other references in between");
+            throw new MisfitException("a $ref is circular and resolves only to other references");
         }
         if (known != null || !schema.json().isObject()) {
             return known == null ? 1 : known;
@@ -81,7 +81,7 @@ final class SchemaReach {
         }
         if (count > MOST || depth > MAX_DEPTH) {
             throw new MisfitException("more than " + MOST
-                    + " schemas look at the same value, through references and alternatives" + " within each other");
+                    + " subschemas apply to the same value through nested references and alternatives");
         }
         counts.put(schema, count);
         return count;

@@ -115,10 +115,10 @@ final class Subschema {
 
     private void collect(Set<Subschema> parts, Set<Subschema> path) throws MisfitException {
         if (!path.add(this)) {
-            throw new MisfitException("a $ref leads back to itself, with nothing but other references in between");
+            throw new MisfitException("a $ref is circular and resolves only to other references");
         }
         if (parts.size() > MAX_PARTS) {
-            throw new MisfitException("more than " + MAX_PARTS + " schemas must hold at once");
+            throw new MisfitException("more than " + MAX_PARTS + " subschemas apply to the same value");
         }
         if (parts.add(this)) {
             for (JsonNode each : json.path("allOf")) {

@@ -20,11 +20,12 @@ final class DefaultTexts {
                 case TYPE_BOOL, TYPE_ENUM -> word.word();
                 case TYPE_FLOAT, TYPE_DOUBLE -> fraction(word.word());
                 case TYPE_STRING, TYPE_BYTES ->
-                    throw new MisfitException("the default of field " + field.getName() + " must be text in quotes");
+                    throw new MisfitException(
+                            "the default value of field " + field.getName() + " must be a quoted string");
                 default -> wholeNumber(field, word.word());
             };
         }
-        throw new MisfitException("the default of field " + field.getName() + " must be one value");
+        throw new MisfitException("the default value of field " + field.getName() + " must be a single value");
     }
 
     private static String wholeNumber(FieldDescriptorProtoOrBuilder field, String word) throws MisfitException {
@@ -37,7 +38,7 @@ final class DefaultTexts {
             return (isNegative ? number.negate() : number).toString();
         } catch (NumberFormatException notWhole) {
             throw new MisfitException(
-                    "the default of field " + field.getName() + " must be a whole number, not " + word);
+                    "the default value of field " + field.getName() + " must be an integer, not " + word);
         }
     }
 

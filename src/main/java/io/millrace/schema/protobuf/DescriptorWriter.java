@@ -84,7 +84,7 @@ final class DescriptorWriter {
         try {
             return Edition.valueOf("EDITION_" + file.syntax());
         } catch (IllegalArgumentException unknown) {
-            throw new MisfitException("edition " + file.syntax() + " is not known");
+            throw new MisfitException("unknown edition " + file.syntax());
         }
     }
 
@@ -173,7 +173,7 @@ final class DescriptorWriter {
     private List<FieldDescriptorProto> extensions(String scope, Extend extend, List<DescriptorProto> groups)
             throws MisfitException {
         String extendee = types.resolve(scope, extend.name())
-                .orElseThrow(() -> new MisfitException("there is no message " + extend.name() + " to extend"))
+                .orElseThrow(() -> new MisfitException("cannot extend undefined message " + extend.name()))
                 .fullName();
         List<FieldDescriptorProto> extensions = new ArrayList<>();
         for (Field field : extend.fields()) {
@@ -229,7 +229,7 @@ final class DescriptorWriter {
 
     private String message(String name) throws MisfitException {
         return types.resolve(file.packageName(), name)
-                .orElseThrow(() -> new MisfitException("there is no message " + name + ", which a method names"))
+                .orElseThrow(() -> new MisfitException("a method refers to undefined message " + name))
                 .fullName();
     }
 }

@@ -72,8 +72,8 @@ final class FieldWriter {
             return;
         }
         TypeNames.Named named = types.resolve(scope, type)
-                .orElseThrow(() -> new MisfitException("there is no type " + type + ", which field "
-                        + descriptor.getName() + " of " + scope + " has; is an import missing?"));
+                .orElseThrow(() -> new MisfitException("field " + descriptor.getName() + " of " + scope
+                        + " has undefined type " + type + ". Check for a missing import"));
         descriptor.setType(named.type()).setTypeName(named.fullName());
     }
 

@@ -63,9 +63,9 @@ final class KnownFiles {
             FILES.put(path, linked);
             return Optional.of(linked);
         } catch (IOException unreadable) {
-            throw new UncheckedIOException("The jar cannot be read", unreadable);
+            throw new UncheckedIOException("Failed to read a built-in .proto file from the jar", unreadable);
         } catch (MisfitException broken) {
-            throw new IllegalStateException("Our own " + path + " is broken", broken);
+            throw new IllegalStateException("The built-in file " + path + " is invalid", broken);
         }
     }
 }

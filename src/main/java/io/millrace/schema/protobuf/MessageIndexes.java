@@ -26,20 +26,21 @@ final class MessageIndexes {
         boolean hasSigns = (first & 1) == 0;
         int count = Math.max(1, number(first, hasSigns));
         if (count > MAX_STEPS) {
-            throw new MisfitException("there is no way to a message in front of the record");
+            throw new MisfitException("the record does not start with valid message indexes");
         }
         Descriptor message = null;
         for (int step = 0; step < count; step++) {
             int index = first == 0 ? 0 : number(varint(bytes), hasSigns);
             List<Descriptor> messages = message == null ? file.getMessageTypes() : message.getNestedTypes();
             if (index < 0 || index >= messages.size()) {
-                throw new MisfitException("the record is of message number " + (index + 1L) + " of "
-                        + (message == null ? "the schema" : message.getFullName()) + ", which has " + messages.size());
+                throw new MisfitException("the record refers to message number " + (index + 1L) + " of "
+                        + (message == null ? "the schema" : message.getFullName()) + ", which defines "
+                        + messages.size());
             }
             message = messages.get(index);
         }
         if (message == null) {
-            throw new IllegalStateException("no step was taken");
+            throw new IllegalStateException("empty message index list");
         }
         return message;
     }
@@ -57,7 +58,7 @@ final class MessageIndexes {
                 return value;
             }
         }
-        throw new MisfitException("the bytes end before the way to the message does");
+        throw new MisfitException("unexpected end of data in the message indexes");
     }
 
     static byte[] write(Descriptor message) {

@@ -34,7 +34,7 @@ final class MessageJsonReader {
         Descriptor type = message.getDescriptorForType();
         if (!value.isObject()) {
             throw new MisfitException(
-                    "the schema wants a message " + type.getFullName() + ", but there is " + JsonTrees.kind(value));
+                    "expected a message " + type.getFullName() + ", but found " + JsonTrees.kind(value));
         }
         Map<String, FieldDescriptor> names = new HashMap<>();
         type.getFields().forEach(field -> names.put(field.getJsonName(), field));
@@ -43,7 +43,7 @@ final class MessageJsonReader {
             FieldDescriptor field = names.get(each.getKey());
             if (field == null) {
                 throw new MisfitException(
-                        "message " + type.getFullName() + " has no field " + each.getKey() + "; it has "
+                        "message " + type.getFullName() + " has no field " + each.getKey() + ". Valid fields: "
                                 + Names.list(type.getFields().stream()
                                         .map(FieldDescriptor::getName)
                                         .toList()));
@@ -61,16 +61,15 @@ final class MessageJsonReader {
             return;
         }
         if (field.getRealContainingOneof() != null && message.hasOneof(field.getRealContainingOneof())) {
-            throw new MisfitException("only one of the fields of "
-                    + field.getRealContainingOneof().getName()
-                    + " can be set, and "
-                    + message.getOneofFieldDescriptor(field.getRealContainingOneof())
-                            .getName() + " is");
+            throw new MisfitException(
+                    "only one field of oneof " + field.getRealContainingOneof().getName() + " can be set, and "
+                            + message.getOneofFieldDescriptor(field.getRealContainingOneof())
+                                    .getName() + " is already set");
         }
         if (field.isMapField()) {
             map(message, field, value);
         } else if (field.isRepeated()) {
-            expect(value.isArray(), "a list", value);
+            expect(value.isArray(), "an array", value);
             for (int index = 0; index < value.size(); index++) {
                 try {
                     message.addRepeatedField(field, value(field, value.get(index)));
@@ -85,7 +84,7 @@ final class MessageJsonReader {
 
     private static void expect(boolean fits, String wanted, JsonNode value) throws MisfitException {
         if (!fits) {
-            throw new MisfitException("the schema wants " + wanted + ", but there is " + JsonTrees.kind(value));
+            throw new MisfitException("expected " + wanted + ", but found " + JsonTrees.kind(value));
         }
     }
 

@@ -58,7 +58,7 @@ final class MessageRows implements RowFormat {
             message = DynamicMessage.parseFrom(type, CodedInputStream.newInstance(bytes));
         } catch (IOException unreadable) {
             throw new MisfitException(
-                    "the bytes are no message " + type.getFullName() + ": " + unreadable.getMessage());
+                    "the data is not a valid " + type.getFullName() + " message: " + unreadable.getMessage());
         }
         root().reader().read(message, cell, 0);
     }

@@ -56,7 +56,7 @@ final class OptionWriter {
         int end = name.indexOf('.');
         FieldDescriptor field = target.getDescriptorForType().findFieldByName(end < 0 ? name : name.substring(0, end));
         if (field == null || field.getName().equals("uninterpreted_option")) {
-            throw new MisfitException("there is no option " + option.name() + " here");
+            throw new MisfitException("unknown option " + option.name());
         }
         if (end >= 0 && field.getJavaType() == FieldDescriptor.JavaType.MESSAGE) {
             String rest = name.substring(end + 1);
@@ -112,7 +112,7 @@ final class OptionWriter {
                 default -> {}
             }
         }
-        throw new MisfitException("option " + option.name() + " cannot have this value; it is of type "
+        throw new MisfitException("invalid value for option " + option.name() + " of type "
                 + field.getType().name().toLowerCase(java.util.Locale.ROOT));
     }
 }

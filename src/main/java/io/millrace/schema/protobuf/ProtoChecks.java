@@ -50,7 +50,7 @@ final class ProtoChecks {
         }
         NumberRanges extensions = new NumberRanges();
         for (DescriptorProto.ExtensionRange range : proto.getExtensionRangeList()) {
-            require(!isProto3, message.getFullName(), "proto3 has no extension ranges");
+            require(!isProto3, message.getFullName(), "extension ranges are not allowed in proto3");
             require(
                     extensions.add(range.getStart(), range.getEnd() - 1)
                             && reserved.isFree(range.getStart(), range.getEnd() - 1),
@@ -65,14 +65,15 @@ final class ProtoChecks {
             require(
                     number < FIRST_INTERNAL || number > LAST_INTERNAL,
                     where,
-                    "the numbers from " + FIRST_INTERNAL + " to " + LAST_INTERNAL + " belong to Protobuf itself");
-            require(reserved.isFree(number, number), where, "number " + number + " is reserved");
-            require(extensions.isFree(number, number), where, "number " + number + " is for extensions");
-            require(!reservedNames.contains(field.getName()), where, "this name is reserved");
+                    "field numbers " + FIRST_INTERNAL + " to " + LAST_INTERNAL
+                            + " are reserved for the Protobuf implementation");
+            require(reserved.isFree(number, number), where, "field number " + number + " is reserved");
+            require(extensions.isFree(number, number), where, "field number " + number + " is in an extension range");
+            require(!reservedNames.contains(field.getName()), where, "the field name is reserved");
             require(
                     jsonNames.add(field.getJsonName()),
                     where,
-                    "another field has the same name in JSON, " + field.getJsonName());
+                    "another field has the same JSON name, " + field.getJsonName());
             options(field);
             if (isProto3) {
                 proto3(field);
@@ -82,7 +83,7 @@ final class ProtoChecks {
             require(
                     KEYS.contains(message.getFields().get(0).getJavaType()),
                     message.getFullName(),
-                    "keys of maps are whole numbers, bool or string");
+                    "map keys must be of an integer, bool or string type");
         }
         for (Descriptor nested : message.getNestedTypes()) {
             message(nested);
@@ -93,24 +94,24 @@ final class ProtoChecks {
     private static void options(FieldDescriptor field) throws MisfitException {
         FieldOptions options = field.getOptions();
         boolean isMessage = field.getJavaType() == FieldDescriptor.JavaType.MESSAGE;
-        require(!options.getLazy() || isMessage, field.getFullName(), "only messages can be lazy");
+        require(!options.getLazy() || isMessage, field.getFullName(), "only message fields can be lazy");
         require(
                 options.getJstype() == FieldOptions.JSType.JS_NORMAL
                         || field.getJavaType() == FieldDescriptor.JavaType.LONG,
                 field.getFullName(),
-                "jstype is for numbers of 64 bits");
+                "jstype is only allowed on 64-bit integer fields");
     }
 
     private static void proto3(FieldDescriptor field) throws MisfitException {
         String where = field.getFullName();
-        require(field.toProto().getLabel() != Label.LABEL_REQUIRED, where, "proto3 has no required fields");
-        require(!field.hasDefaultValue(), where, "proto3 has no defaults of one's own");
-        require(field.getType() != FieldDescriptor.Type.GROUP, where, "proto3 has no groups");
+        require(field.toProto().getLabel() != Label.LABEL_REQUIRED, where, "required fields are not allowed in proto3");
+        require(!field.hasDefaultValue(), where, "explicit default values are not allowed in proto3");
+        require(field.getType() != FieldDescriptor.Type.GROUP, where, "groups are not allowed in proto3");
         require(
                 field.getJavaType() != FieldDescriptor.JavaType.ENUM
                         || !field.getEnumType().isClosed(),
                 where,
-                "an enum of proto2 cannot be used in proto3");
+                "a proto2 enum cannot be used in proto3");
     }
 
     /** Constants are names beside their enum, not within it. */
@@ -122,7 +123,7 @@ final class ProtoChecks {
                 require(
                         names.add(constant.getName()),
                         enumeration.getFullName() + "." + constant.getName(),
-                        "another enum beside this one has a constant of this name");
+                        "another enum in the same scope has a value with this name");
             }
         }
     }
@@ -131,7 +132,7 @@ final class ProtoChecks {
         require(
                 !isProto3 || enumeration.getValues().get(0).getNumber() == 0,
                 enumeration.getFullName(),
-                "the first constant of an enum must be 0 in proto3");
+                "the first enum value must be 0 in proto3");
         NumberRanges reserved = new NumberRanges();
         enumeration.toProto().getReservedRangeList().forEach(range -> reserved.add(range.getStart(), range.getEnd()));
         Set<String> reservedNames = Set.copyOf(enumeration.toProto().getReservedNameList());
@@ -142,12 +143,12 @@ final class ProtoChecks {
             require(
                     before == null || enumeration.getOptions().getAllowAlias(),
                     where,
-                    "it has the number of " + before + "; option allow_alias = true would allow that");
+                    "it has the same number as " + before + ". Set option allow_alias = true to allow this");
             require(
                     reserved.isFree(constant.getNumber(), constant.getNumber())
                             && !reservedNames.contains(constant.getName()),
                     where,
-                    "this is reserved");
+                    "the name or number is reserved");
         }
     }
 

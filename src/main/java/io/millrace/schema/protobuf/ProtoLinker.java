@@ -22,15 +22,15 @@ final class ProtoLinker {
         Set<String> paths = new HashSet<>();
         for (ProtoFile.Import each : file.imports()) {
             if (!paths.add(each.path())) {
-                throw new MisfitException("it imports \"" + each.path() + "\" twice");
+                throw new MisfitException("\"" + each.path() + "\" is imported twice");
             }
             imported.add(
                     Optional.ofNullable(referenced.get(each.path()))
                             .or(() -> KnownFiles.find(each.path()))
                             .orElseThrow(
                                     () -> new MisfitException(
-                                            "it imports \"" + each.path()
-                                                    + "\", which is not among its references; register that file first and name it as a reference")));
+                                            "import \"" + each.path()
+                                                    + "\" is not among the schema's references. Register that file first and add it as a reference")));
         }
         FileDescriptorProto descriptor = new DescriptorWriter(file, new TypeNames(file, imported)).file(path);
         try {

@@ -28,7 +28,7 @@ final class ProtoOptionParser {
 
     /** A name that may begin with a point, which makes it a full one. */
     String typeName() throws MisfitException {
-        return (tokens.skip(".") ? "." : "") + dottedName("the name of a type");
+        return (tokens.skip(".") ? "." : "") + dottedName("a type name");
     }
 
     /** {@code option NAME = VALUE;} */
@@ -59,7 +59,7 @@ final class ProtoOptionParser {
                 name.append('(').append(typeName()).append(')');
                 tokens.expect(")");
             } else {
-                name.append(tokens.take(Kind.NAME, "the name of an option"));
+                name.append(tokens.take(Kind.NAME, "an option name"));
             }
         } while (tokens.skip("."));
         tokens.expect("=");
@@ -76,7 +76,7 @@ final class ProtoOptionParser {
         }
         if (tokens.is("{") || tokens.is("<") || tokens.is("[")) {
             if (++depth > MAX_DEPTH) {
-                throw tokens.fault("more than " + MAX_DEPTH + " values within each other");
+                throw tokens.fault("values are nested more than " + MAX_DEPTH + " levels deep");
             }
             Value value = tokens.is("[") ? elements() : fields();
             depth--;
@@ -123,11 +123,11 @@ final class ProtoOptionParser {
 
     private String fieldName() throws MisfitException {
         if (!tokens.skip("[")) {
-            return tokens.take(Kind.NAME, "the name of a field");
+            return tokens.take(Kind.NAME, "a field name");
         }
         StringBuilder name = new StringBuilder("[").append(typeName());
         while (tokens.skip("/")) {
-            name.append('/').append(dottedName("the name of a type"));
+            name.append('/').append(dottedName("a type name"));
         }
         tokens.expect("]");
         return name.append(']').toString();

@@ -57,7 +57,7 @@ final class ProtoParser {
         if (!known) {
             throw tokens.unexpected(isEdition ? "an edition such as \"2023\"" : "\"proto2\" or \"proto3\"");
         }
-        syntax = tokens.take(Kind.TEXT, "text in quotes");
+        syntax = tokens.take(Kind.TEXT, "a quoted string");
         tokens.expect(";");
     }
 
@@ -68,10 +68,10 @@ final class ProtoParser {
         switch (tokens.kind() == Kind.NAME ? tokens.word() : "") {
             case "package" -> {
                 if (!packageName.isEmpty()) {
-                    throw tokens.fault("a file has one package, and this one is in " + packageName + " already");
+                    throw tokens.fault("multiple package definitions: the package is already " + packageName);
                 }
                 tokens.advance();
-                packageName = options.dottedName("the name of a package");
+                packageName = options.dottedName("a package name");
                 tokens.expect(";");
             }
             case "import" -> readImport();
@@ -80,7 +80,7 @@ final class ProtoParser {
             case "enum" -> enums.add(types.enumeration());
             case "extend" -> extensions.add(types.extend());
             case "service" -> services.add(service());
-            case "syntax", "edition" -> throw tokens.fault("this must be the first statement of a file");
+            case "syntax", "edition" -> throw tokens.fault("syntax or edition must be the first statement in the file");
             default -> throw tokens.unexpected("message, enum, import, option, package, service or extend");
         }
     }
@@ -89,13 +89,13 @@ final class ProtoParser {
         tokens.advance();
         Import.Kind kind =
                 tokens.skip("public") ? Import.Kind.PUBLIC : tokens.skip("weak") ? Import.Kind.WEAK : Import.Kind.PLAIN;
-        imports.add(new Import(tokens.take(Kind.TEXT, "the path of a file in quotes"), kind));
+        imports.add(new Import(tokens.take(Kind.TEXT, "a quoted file path"), kind));
         tokens.expect(";");
     }
 
     private Service service() throws MisfitException {
         tokens.advance();
-        String name = tokens.take(Kind.NAME, "the name of the service");
+        String name = tokens.take(Kind.NAME, "a service name");
         List<Option> serviceOptions = new ArrayList<>();
         List<Method> methods = new ArrayList<>();
         tokens.expect("{");
@@ -113,7 +113,7 @@ final class ProtoParser {
 
     private Method method() throws MisfitException {
         tokens.advance();
-        String name = tokens.take(Kind.NAME, "the name of the method");
+        String name = tokens.take(Kind.NAME, "a method name");
         tokens.expect("(");
         boolean streamsRequests = tokens.skip("stream");
         String request = options.typeName();

@@ -69,7 +69,7 @@ final class ProtoTokens {
     }
 
     MisfitException unexpected(String wanted) {
-        return fault("there should be " + wanted + ", but there is "
+        return fault("expected " + wanted + ", but found "
                 + (kind == Kind.END ? "the end of the file" : "\"" + word + "\""));
     }
 
@@ -128,7 +128,7 @@ final class ProtoTokens {
     private void skipComment() throws MisfitException {
         int end = source.indexOf("*/", position + 2);
         if (end < 0) {
-            throw new MisfitException("line " + line + ": the comment that begins here has no end");
+            throw new MisfitException("line " + line + ": unterminated comment");
         }
         for (int index = source.indexOf('\n', position);
                 index >= 0 && index < end;
@@ -177,7 +177,7 @@ final class ProtoTokens {
             }
         }
         if (position == source.length() || source.charAt(position) != quote) {
-            throw fault("the text that begins here has no end");
+            throw fault("unterminated string");
         }
         position++;
         return bytes.toByteArray();
@@ -196,11 +196,11 @@ final class ProtoTokens {
         } else if (next == 'u' || next == 'U') {
             int character = digits(next == 'u' ? 4 : 8, 16);
             if (!Character.isValidCodePoint(character)) {
-                throw fault("there is no character \\" + next + Integer.toHexString(character));
+                throw fault("invalid Unicode escape \\" + next + Integer.toHexString(character));
             }
             bytes.writeBytes(Character.toString(character).getBytes(StandardCharsets.UTF_8));
         } else {
-            throw fault("\\" + next + " means nothing in a text");
+            throw fault("invalid escape sequence \\" + next + " in a string");
         }
     }
 
@@ -213,7 +213,7 @@ final class ProtoTokens {
             value = value * radix + Character.digit(source.charAt(position++), radix);
         }
         if (position == start) {
-            throw fault("digits are missing behind \\x or \\u");
+            throw fault("expected hex digits after \\x or \\u");
         }
         return value;
     }

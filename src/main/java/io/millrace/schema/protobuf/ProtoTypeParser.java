@@ -31,12 +31,12 @@ final class ProtoTypeParser {
 
     Message message() throws MisfitException {
         tokens.advance();
-        return body(tokens.take(Kind.NAME, "the name of the message"));
+        return body(tokens.take(Kind.NAME, "a message name"));
     }
 
     private Message body(String name) throws MisfitException {
         if (++depth > MAX_DEPTH) {
-            throw tokens.fault("more than " + MAX_DEPTH + " messages within each other");
+            throw tokens.fault("messages are nested more than " + MAX_DEPTH + " levels deep");
         }
         Message message = new Message(
                 name,
@@ -84,23 +84,20 @@ final class ProtoTypeParser {
     private int oneof(Message message, int firstPlace) throws MisfitException {
         tokens.advance();
         Oneof oneof = new Oneof(
-                tokens.take(Kind.NAME, "the name of the oneof"),
-                new ArrayList<>(),
-                new ArrayList<>(),
-                new ArrayList<>());
+                tokens.take(Kind.NAME, "a oneof name"), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         tokens.expect("{");
         int place = firstPlace;
         while (!tokens.skip("}")) {
             if (tokens.is("option")) {
                 oneof.options().add(options.statement());
             } else if (tokens.is("optional") || tokens.is("required") || tokens.is("repeated") || tokens.is("map")) {
-                throw tokens.fault("fields of a oneof are no maps and have no " + tokens.word());
+                throw tokens.fault("fields in a oneof cannot be maps or have labels, but found " + tokens.word());
             } else if (!tokens.skip(";")) {
                 place = member(oneof.fields(), oneof.groups(), place);
             }
         }
         if (oneof.fields().isEmpty() && oneof.groups().isEmpty()) {
-            throw tokens.fault("oneof " + oneof.name() + " has no field");
+            throw tokens.fault("oneof " + oneof.name() + " must have at least one field");
         }
         message.oneofs().add(oneof);
         return place;
@@ -114,7 +111,7 @@ final class ProtoTypeParser {
             tokens.advance();
         }
         if (tokens.skip("group")) {
-            String name = tokens.take(Kind.NAME, "the name of the group");
+            String name = tokens.take(Kind.NAME, "a group name");
             int number = fieldNumber();
             List<Option> groupOptions = options.inBrackets();
             groups.add(new Group(label, number, body(name), groupOptions, place));
@@ -122,9 +119,9 @@ final class ProtoTypeParser {
         }
         String type = tokens.is("map") ? mapType() : options.typeName();
         if (type.startsWith("map<") && !label.isEmpty()) {
-            throw tokens.fault("a map cannot be " + label);
+            throw tokens.fault("a map field cannot be " + label);
         }
-        String name = tokens.take(Kind.NAME, "the name of the field");
+        String name = tokens.take(Kind.NAME, "a field name");
         fields.add(new Field(label, type, name, fieldNumber(), options.inBrackets(), place));
         tokens.expect(";");
         return place + 1;
@@ -217,10 +214,7 @@ final class ProtoTypeParser {
     Enumeration enumeration() throws MisfitException {
         tokens.advance();
         Enumeration enumeration = new Enumeration(
-                tokens.take(Kind.NAME, "the name of the enum"),
-                new ArrayList<>(),
-                new ArrayList<>(),
-                new ArrayList<>());
+                tokens.take(Kind.NAME, "an enum name"), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         tokens.expect("{");
         while (!tokens.skip("}")) {
             if (tokens.is("option")) {
@@ -228,7 +222,7 @@ final class ProtoTypeParser {
             } else if (tokens.is("reserved")) {
                 enumeration.reserved().add(reserved());
             } else if (!tokens.skip(";")) {
-                String name = tokens.take(Kind.NAME, "the name of a constant");
+                String name = tokens.take(Kind.NAME, "an enum value name");
                 tokens.expect("=");
                 int number = number(Integer.MIN_VALUE, Integer.MAX_VALUE);
                 enumeration.constants().add(new Constant(name, number, options.inBrackets()));

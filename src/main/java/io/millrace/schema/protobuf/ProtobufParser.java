@@ -33,7 +33,7 @@ public final class ProtobufParser {
             try {
                 referenced.put(reference.getKey(), ProtoLinker.link(reference.getKey(), file, referenced));
             } catch (MisfitException misfit) {
-                throw new MisfitException("its reference " + reference.getKey() + ": " + misfit.getMessage());
+                throw new MisfitException("in reference " + reference.getKey() + ": " + misfit.getMessage());
             }
         }
         ProtoFile file = file(text.text());
@@ -46,7 +46,7 @@ public final class ProtobufParser {
 
     private static ProtoFile file(String text) throws MisfitException {
         if (text.isBlank()) {
-            throw new MisfitException("the text is empty");
+            throw new MisfitException("the schema is empty");
         }
         if (!BASE64.matcher(text).matches()) {
             return ProtoParser.parse(text);
@@ -55,7 +55,7 @@ public final class ProtobufParser {
             byte[] bytes = Base64.getMimeDecoder().decode(text);
             return new DescriptorReader(FileDescriptorProto.parseFrom(bytes)).read();
         } catch (IllegalArgumentException | InvalidProtocolBufferException neither) {
-            throw new MisfitException("it is neither the text of a .proto file nor a FileDescriptorProto in Base64");
+            throw new MisfitException("the schema is neither a .proto file nor a Base64-encoded FileDescriptorProto");
         }
     }
 }

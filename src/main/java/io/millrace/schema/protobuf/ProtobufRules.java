@@ -28,7 +28,10 @@ final class ProtobufRules {
 
     List<String> problems(FileDescriptor reader, FileDescriptor writer) {
         if (!reader.getPackage().equals(writer.getPackage())) {
-            problem("", "the package is " + named(reader.getPackage()) + " and not " + named(writer.getPackage()));
+            problem(
+                    "",
+                    "the package is " + named(reader.getPackage()) + " in the reader schema, but "
+                            + named(writer.getPackage()) + " in the writer schema");
         }
         messages(reader.getMessageTypes(), writer.getMessageTypes());
         while (!open.isEmpty() && problems.size() < MOST_PROBLEMS) {
@@ -59,7 +62,7 @@ final class ProtobufRules {
                     .findFirst()
                     .ifPresentOrElse(
                             message -> compareLater(message, written),
-                            () -> problem(localName(written), "the message is not there any more"));
+                            () -> problem(localName(written), "the message is missing from the reader schema"));
         }
     }
 
@@ -84,15 +87,17 @@ final class ProtobufRules {
             if (field != null) {
                 field(field, written);
             } else if (written.isRequired()) {
-                problem(path(written), "the field is required in what was written, and not there any more");
+                problem(
+                        path(written),
+                        "the field is required in the writer schema, but missing from the reader schema");
             } else if (losesMember(reader, written)) {
-                problem(path(written), "the field is not there any more, but others of its oneof are");
+                problem(path(written), "the field is missing from its oneof in the reader schema");
             }
         }
         for (FieldDescriptor field : reader.getFields()) {
             FieldDescriptor written = writer.findFieldByNumber(field.getNumber());
             if (field.isRequired() && (written == null || !written.isRequired())) {
-                problem(path(field), "the field is required, and was not in what was written");
+                problem(path(field), "the field is required in the reader schema, but not in the writer schema");
             }
         }
         reader.getRealOneofs().forEach(oneof -> oneof(oneof, writer));
@@ -123,7 +128,7 @@ final class ProtobufRules {
         if (groups > 1) {
             problem(
                     localName(oneof.getContainingType()) + "." + oneof.getName(),
-                    "fields of this oneof were independent, and several of them may be set in what was written");
+                    "the fields of this oneof are independent in the writer schema, so several of them may be set");
         }
     }
 
@@ -131,7 +136,7 @@ final class ProtobufRules {
         FieldKind read = FieldKind.of(reader);
         FieldKind written = FieldKind.of(writer);
         if (read != written) {
-            problem(path(reader), "it is read as " + described(reader) + ", but was written as " + described(writer));
+            problem(path(reader), "writer type " + described(writer) + " cannot be read as " + described(reader));
         } else if (read == FieldKind.MAP) {
             field(entryField(reader, 1), entryField(writer, 1));
             field(entryField(reader, 2), entryField(writer, 2));
@@ -141,14 +146,16 @@ final class ProtobufRules {
             if (localName(readType).equals(localName(writtenType))) {
                 compareLater(readType, writtenType);
             } else {
-                problem(
-                        path(reader),
-                        "it is read as " + described(reader) + ", but was written as " + described(writer));
+                problem(path(reader), "writer type " + described(writer) + " cannot be read as " + described(reader));
             }
         } else if (read != FieldKind.TEXT && writer.isRepeated() && !reader.isRepeated()) {
-            problem(path(reader), "one number is read, but a list of them was written");
+            problem(
+                    path(reader),
+                    "the numeric field is repeated in the writer schema, but singular in the reader schema");
         } else if (read != FieldKind.TEXT && reader.isRepeated() && writer.hasPresence()) {
-            problem(path(reader), "a list of numbers is read, but an optional one was written");
+            problem(
+                    path(reader),
+                    "the numeric field is optional in the writer schema, but repeated in the reader schema");
         }
     }
 
@@ -158,7 +165,7 @@ final class ProtobufRules {
 
     private static String described(FieldDescriptor field) {
         if (field.isMapField()) {
-            return "a map";
+            return "map";
         }
         return switch (field.getType()) {
             case MESSAGE, GROUP -> "message " + localName(field.getMessageType());

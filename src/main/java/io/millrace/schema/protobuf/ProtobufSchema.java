@@ -75,7 +75,7 @@ final class ProtobufSchema implements ParsedSchema {
             FileDescriptor relinked = ProtoLinker.link(linked.getName(), normal, referenced);
             return new ProtobufSchema(normal, relinked, ordered, referenced, ProtoText.ofNormalForm(normal));
         } catch (MisfitException impossible) {
-            throw new IllegalStateException("The normal form of a schema is none: " + canonical, impossible);
+            throw new IllegalStateException("The canonical form of the schema is invalid: " + canonical, impossible);
         }
     }
 
@@ -113,7 +113,7 @@ final class ProtobufSchema implements ParsedSchema {
                     .map(Outcome::done)
                     .orElseGet(() -> Outcome.refused(
                             Reason.INVALID_RECORD,
-                            "The bytes are not what " + described() + " describes: " + unreadable.getMessage()));
+                            "The data cannot be decoded with " + described() + ": " + unreadable.getMessage()));
         }
     }
 
@@ -176,27 +176,27 @@ final class ProtobufSchema implements ParsedSchema {
         } catch (MisfitException misfit) {
             return Outcome.refused(
                     Reason.INVALID_RECORD,
-                    "The value does not fit " + described() + ": " + Quoted.ended(misfit.getMessage()));
+                    "The value does not match " + described() + ": " + Quoted.ended(misfit.getMessage()));
         }
     }
 
     /** The message that the value names, which then forgets it; the first one without a name. */
     private Descriptor messageOf(JsonNode value) throws MisfitException {
         if (linked.getMessageTypes().isEmpty()) {
-            throw new MisfitException("it has no message");
+            throw new MisfitException("the schema defines no message");
         }
         if (!(value instanceof ObjectNode object) || !object.has(TYPE)) {
             return linked.getMessageTypes().get(0);
         }
         JsonNode name = object.remove(TYPE);
         return KnownMessages.find(linked.getMessageTypes(), name.asText())
-                .orElseThrow(() -> new MisfitException("there is no message " + name.asText() + "; there are "
+                .orElseThrow(() -> new MisfitException("unknown message " + name.asText() + ". Valid messages: "
                         + Names.list(linked.getMessageTypes().stream()
                                 .map(Descriptor::getFullName)
                                 .toList())));
     }
 
     private String described() {
-        return "the Protobuf schema" + name().map(name -> " of " + name).orElse("");
+        return "the Protobuf schema" + name().map(name -> " " + name).orElse("");
     }
 }

@@ -59,12 +59,12 @@ final class ScalarReader {
 
     private static void expect(boolean fits, String wanted, JsonNode value) throws MisfitException {
         if (!fits) {
-            throw new MisfitException("the schema wants " + wanted + ", but there is " + JsonTrees.kind(value));
+            throw new MisfitException("expected " + wanted + ", but found " + JsonTrees.kind(value));
         }
     }
 
     private static BigInteger whole(JsonNode value, BigInteger least, BigInteger most) throws MisfitException {
-        String wanted = "a whole number from " + least + " to " + most;
+        String wanted = "an integer from " + least + " to " + most;
         expect(value.isNumber() || value.isTextual(), wanted, value);
         try {
             BigDecimal number = value.isNumber() ? value.decimalValue() : new BigDecimal(value.textValue());
@@ -73,7 +73,7 @@ final class ScalarReader {
             expect(whole.compareTo(least) >= 0 && whole.compareTo(most) <= 0, wanted, value);
             return whole;
         } catch (ArithmeticException | NumberFormatException notWhole) {
-            throw new MisfitException("the schema wants " + wanted + ", but there is " + JsonTrees.kind(value));
+            throw new MisfitException("expected " + wanted + ", but found " + JsonTrees.kind(value));
         }
     }
 
@@ -82,18 +82,18 @@ final class ScalarReader {
         try {
             return value.isNumber() ? value.doubleValue() : Double.parseDouble(value.textValue());
         } catch (NumberFormatException notNumber) {
-            throw new MisfitException("the schema wants a number, but there is " + JsonTrees.kind(value));
+            throw new MisfitException("expected a number, but found " + JsonTrees.kind(value));
         }
     }
 
     /** In Base64, of either alphabet. */
     private static ByteString bytes(JsonNode value) throws MisfitException {
-        expect(value.isTextual(), "bytes in Base64", value);
+        expect(value.isTextual(), "Base64-encoded bytes", value);
         try {
             String text = value.textValue().replace('-', '+').replace('_', '/');
             return ByteString.copyFrom(Base64.getDecoder().decode(text));
         } catch (IllegalArgumentException notBase64) {
-            throw new MisfitException("the schema wants bytes in Base64, but there is " + JsonTrees.kind(value));
+            throw new MisfitException("expected Base64-encoded bytes, but found " + JsonTrees.kind(value));
         }
     }
 
@@ -109,11 +109,11 @@ final class ScalarReader {
         }
         EnumValueDescriptor named = value.isTextual() ? type.findValueByName(value.textValue()) : null;
         if (named == null) {
-            throw new MisfitException("enum " + type.getFullName() + " has no " + JsonTrees.kind(value)
-                    + "; it has "
-                    + Names.list(type.getValues().stream()
-                            .map(EnumValueDescriptor::getName)
-                            .toList()));
+            throw new MisfitException(
+                    JsonTrees.kind(value) + " is not a value of enum " + type.getFullName() + ". Valid values: "
+                            + Names.list(type.getValues().stream()
+                                    .map(EnumValueDescriptor::getName)
+                                    .toList()));
         }
         return named;
     }

@@ -78,17 +78,18 @@ final class WellKnownReader {
             message.setField(field(message, 1), moment.getEpochSecond()).setField(field(message, 2), moment.getNano());
             return true;
         } catch (DateTimeException unreadable) {
-            throw new MisfitException("a time is written as 2026-12-31T23:59:59.5Z, not as \"" + text + "\"");
+            throw new MisfitException(
+                    "expected a timestamp such as 2026-12-31T23:59:59.5Z, but found \"" + text + "\"");
         }
     }
 
     private static boolean duration(Message.Builder message, String text) throws MisfitException {
         if (!text.matches("-?[0-9]{1,12}([.][0-9]{1,9})?s")) {
-            throw new MisfitException("a duration is written as 1.5s, not as \"" + text + "\"");
+            throw new MisfitException("expected a duration such as 1.5s, but found \"" + text + "\"");
         }
         BigDecimal seconds = new BigDecimal(text.substring(0, text.length() - 1));
         if (seconds.abs().compareTo(MAX_SECONDS) > 0) {
-            throw new MisfitException("a duration has at most " + MAX_SECONDS + " seconds");
+            throw new MisfitException("a duration cannot exceed " + MAX_SECONDS + " seconds");
         }
         BigDecimal whole = seconds.setScale(0, RoundingMode.DOWN);
         message.setField(field(message, 1), whole.longValue())
@@ -108,8 +109,7 @@ final class WellKnownReader {
 
     private void any(Message.Builder message, JsonNode value) throws MisfitException {
         if (!(value instanceof ObjectNode object)) {
-            throw new MisfitException(
-                    "the schema wants an object with \"@type\", but there is " + JsonTrees.kind(value));
+            throw new MisfitException("expected an object with \"@type\", but found " + JsonTrees.kind(value));
         }
         if (object.isEmpty()) {
             return;
@@ -117,7 +117,7 @@ final class WellKnownReader {
         String url = object.path("@type").asText();
         Descriptor type = KnownMessages.find(file, url.substring(url.lastIndexOf('/') + 1))
                 .orElseThrow(() -> new MisfitException(
-                        "\"@type\" names the message \"" + url + "\", which the schema does not have"));
+                        "\"@type\" refers to message \"" + url + "\", which is not defined in the schema"));
         DynamicMessage.Builder held = DynamicMessage.newBuilder(type);
         if (WellKnownWriter.hasOwnJson(type.getFullName())) {
             messages.read(held, object.path("value"));
@@ -130,7 +130,7 @@ final class WellKnownReader {
 
     private void struct(Message.Builder message, JsonNode value) throws MisfitException {
         if (!value.isObject()) {
-            throw new MisfitException("the schema wants an object, but there is " + JsonTrees.kind(value));
+            throw new MisfitException("expected an object, but found " + JsonTrees.kind(value));
         }
         FieldDescriptor entries = field(message, 1);
         for (Map.Entry<String, JsonNode> entry : value.properties()) {
@@ -143,7 +143,7 @@ final class WellKnownReader {
 
     private void elements(Message.Builder message, JsonNode value) throws MisfitException {
         if (!value.isArray()) {
-            throw new MisfitException("the schema wants a list, but there is " + JsonTrees.kind(value));
+            throw new MisfitException("expected an array, but found " + JsonTrees.kind(value));
         }
         for (JsonNode element : value) {
             message.addRepeatedField(field(message, 1), messages.value(field(message, 1), element));

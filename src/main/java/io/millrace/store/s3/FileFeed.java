@@ -60,7 +60,7 @@ final class FileFeed {
             FileRanges.read(body.file(), body.position() + from, into);
             return into.flip();
         } catch (IOException unreadable) {
-            throw new UncheckedIOException(body.file() + " cannot be read: " + unreadable, unreadable);
+            throw new UncheckedIOException("Failed to read " + body.file() + ": " + unreadable, unreadable);
         }
     }
 }

@@ -208,8 +208,7 @@ public final class ObjectStore {
                     address(), StoreRequest.of(HttpMethod.GET, key), answer, "content that is not the requested range");
         }
         return answer.isFramed()
-                ? new StoreFailure(
-                        Kind.SPOILT, "The object " + key + " in " + address() + " is shorter than it was written.")
+                ? new StoreFailure(Kind.SPOILT, "Object " + key + " in " + address() + " is truncated.")
                 : StoreErrors.brokeOff(address());
     }
 
@@ -283,7 +282,7 @@ public final class ObjectStore {
 
     private Future<StoreAnswer> once(StoreRequest request, ObjectBody body, Intake intake) {
         if (closed) {
-            return Future.failedFuture("the node stops");
+            return Future.failedFuture("the broker is shutting down");
         }
         requests.accumulateAndGet(RequestCounts.one(Operation.of(request)), RequestCounts::plus);
         return client.send(request, body, intake)

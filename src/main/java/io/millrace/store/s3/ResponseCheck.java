@@ -41,7 +41,8 @@ final class ResponseCheck {
     private static Optional<String> checksum(StoreRequest request, StoreAnswer response) {
         String sent = request.headers().get("x-amz-checksum-crc32c");
         String stored = response.header("x-amz-checksum-crc32c");
-        return unless(sent == null || stored.isEmpty() || stored.equals(sent), "the checksum of other content");
+        return unless(
+                sent == null || stored.isEmpty() || stored.equals(sent), "a checksum that does not match the upload");
     }
 
     private static Optional<String> document(StoreAnswer response, String root, String field) {
@@ -74,7 +75,7 @@ final class ResponseCheck {
         String returned = response.header("content-range");
         return unless(
                 returned.isEmpty() || returned.startsWith(wanted.substring(0, wanted.indexOf('-') + 1)),
-                "another range of the object");
+                "a different range of the object");
     }
 
     private static boolean isHtml(StoreAnswer response) {

@@ -103,7 +103,7 @@ final class StoreClient {
         Promise<StoreAnswer> whole = Promise.promise();
         response.exceptionHandler(whole::tryFail)
                 .handler(refused -> {
-                    whole.tryFail("it answered with more than " + intake.maxBytes() + " bytes");
+                    whole.tryFail("the response exceeds " + intake.maxBytes() + " bytes");
                     response.request().reset();
                 })
                 .endHandler(end ->

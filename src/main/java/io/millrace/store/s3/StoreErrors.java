@@ -17,27 +17,27 @@ final class StoreErrors {
     static StoreFailure of(StoreAddress address, Credentials credentials, StoreRequest request, StoreAnswer answer) {
         XmlFields fields = XmlFields.of(answer.body());
         String code = fields.first("Code");
-        String object = "The object " + request.key() + " in " + address;
+        String object = "Object " + request.key() + " in " + address;
         if (credentials.areMissing() && isAboutAuthentication(answer, code)) {
             String said = answer.status() + (code.isEmpty() ? "" : " " + Quoted.inside(code));
             return inDoubt(
                     refused(
                             address,
-                            "no credentials were found, and a request without them may not " + deed(request)
-                                    + " there ("
-                                    + said + "). Set remote.store.access.key and remote.store.secret.key, or"
+                            "no credentials were found, and anonymous requests are not allowed to " + deed(request)
+                                    + " objects (" + said
+                                    + "). Set remote.store.access.key and remote.store.secret.key, or"
                                     + " remote.store.credentials.file, or both AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY."
-                                    + " Instance roles and web identity tokens are not used."),
+                                    + " Instance roles and web identity tokens are not supported."),
                     request,
                     object,
                     said);
         }
         if (answer.status() == 507) {
             return inDoubt(
-                    refused(address, "the store is full (" + code + "). Make room there."),
+                    refused(address, "the object store is full (" + code + "). Free up space or add capacity."),
                     request,
                     object,
-                    "507, it is full");
+                    "507 Insufficient Storage");
         }
         if (answer.status() == 429
                 || answer.status() >= 500
@@ -47,7 +47,8 @@ final class StoreErrors {
             return inDoubt(
                     new StoreFailure(
                             Kind.TEMPORARY,
-                            "The object store (" + address + ") is busy or ill: it answered " + said + "."),
+                            "Remote storage (" + address + ") is overloaded or unavailable: the response was " + said
+                                    + "."),
                     request,
                     object,
                     said);
@@ -57,38 +58,41 @@ final class StoreErrors {
             case "InvalidAccessKeyId" ->
                 refused(
                         address,
-                        "the store does not know the access key. Correct remote.store.access.key, or without it remote.store.credentials.file or AWS_ACCESS_KEY_ID.");
+                        "the access key is not recognized. Correct remote.store.access.key or, if it is not set,"
+                                + " remote.store.credentials.file or AWS_ACCESS_KEY_ID.");
             case "SignatureDoesNotMatch" ->
                 refused(
                         address,
-                        "the secret key does not belong to the access key, or the region is another one. Correct"
+                        "the secret key does not match the access key, or the region is wrong. Correct"
                                 + " remote.store.secret.key or remote.store.region.");
             case "RequestTimeTooSkewed" ->
                 refused(
                         address,
-                        "this node's clock is far from the store's, which says " + answer.header("date")
-                                + ". Set the clock.");
+                        "the clock skew between this broker and the object store is too large. The object store's"
+                                + " time is " + answer.header("date") + ". Synchronize the broker's clock.");
             case "AuthorizationHeaderMalformed" ->
                 refused(
                         address,
                         isAboutRegion(address, fields, answer)
                                 ? elsewhere(fields, answer)
-                                : "the store rejects the form of the credentials ("
+                                : "the credentials are malformed ("
                                         + Quoted.inside(words(code, fields.first("Message")))
                                         + "). Check the access key for stray characters.");
             case "PermanentRedirect", "TemporaryRedirect", "IllegalLocationConstraintException" ->
                 refused(address, elsewhere(fields, answer));
             case "NoSuchUpload" ->
-                new StoreFailure(Kind.TEMPORARY, "The store has forgotten an upload that was under way.");
+                new StoreFailure(
+                        Kind.TEMPORARY, "The object store no longer has a multipart upload that was in progress.");
             case "BadDigest", "XAmzContentChecksumMismatch", "InvalidDigest" ->
                 new StoreFailure(
-                        Kind.TEMPORARY, "What arrived at the object store (" + address + ") was damaged on its way.");
-            case "InvalidRange" -> new StoreFailure(Kind.SPOILT, object + " is shorter than it was written.");
+                        Kind.TEMPORARY, "An upload to remote storage (" + address + ") was corrupted in transit.");
+            case "InvalidRange" -> new StoreFailure(Kind.SPOILT, object + " is truncated.");
             case "InvalidObjectState" ->
                 new StoreFailure(
                         Kind.SPOILT,
-                        object + " is in an archive, from which nothing is read. Have the store bring it back, and give"
-                                + " the bucket no rule that moves objects there.");
+                        object
+                                + " is in an archive storage class and cannot be read. Restore the object, and remove any"
+                                + " lifecycle rule that archives objects in this bucket.");
             default -> other(address, request, answer, fields, code);
         };
     }
@@ -121,7 +125,7 @@ final class StoreErrors {
 
     private static StoreFailure other(
             StoreAddress address, StoreRequest request, StoreAnswer answer, XmlFields fields, String code) {
-        String object = "The object " + request.key() + " in " + address;
+        String object = "Object " + request.key() + " in " + address;
         if (answer.done()) {
             return unexpected(
                     address, request, answer, "an error (" + Quoted.inside(words(code, fields.first("Message"))) + ")");
@@ -129,19 +133,19 @@ final class StoreErrors {
         if (answer.status() == 404) {
             return request.key().isEmpty()
                     ? refused(address, "it does not exist. Create it, or correct remote.store.bucket.")
-                    : new StoreFailure(Kind.MISSING, "There is no object " + request.key() + " in " + address + ".");
+                    : new StoreFailure(Kind.MISSING, "Object " + request.key() + " does not exist in " + address + ".");
         }
         if (answer.status() == 416) {
-            return new StoreFailure(Kind.SPOILT, object + " is shorter than it was written.");
+            return new StoreFailure(Kind.SPOILT, object + " is truncated.");
         }
         String said = Quoted.inside(code.isEmpty() ? text(answer.body()) : words(code, fields.first("Message")));
         boolean forbidden = answer.status() == 403 || answer.status() == 401;
         StoreFailure failure = forbidden
                 ? refused(
                         address,
-                        "the access key may not " + deed(request) + " there (" + said
-                                + "). Check the keys, and give them the right to.")
-                : refused(address, "the store answered " + answer.status() + " (" + said + ").");
+                        "the access key is not allowed to " + deed(request) + " objects (" + said
+                                + "). Check the credentials and their permissions.")
+                : refused(address, "the request failed with status " + answer.status() + " (" + said + ").");
         return inDoubt(failure, request, object, answer.status() + " (" + said + ")");
     }
 
@@ -151,11 +155,11 @@ final class StoreErrors {
         return inDoubt(
                 new StoreFailure(
                         Kind.TEMPORARY,
-                        "A request to " + deed(request) + " objects in the " + address
-                                + " failed: the response has status " + said
-                                + ". If this persists, check remote.store.endpoint and any proxy in front of the store."),
+                        "A request to " + deed(request) + " objects in " + address + " failed: the response has status "
+                                + said
+                                + ". If this persists, check remote.store.endpoint and any proxy in front of the object store."),
                 request,
-                "The object " + request.key() + " in " + address,
+                "Object " + request.key() + " in " + address,
                 said);
     }
 
@@ -163,8 +167,8 @@ final class StoreErrors {
     private static StoreFailure inDoubt(StoreFailure failure, StoreRequest request, String object, String said) {
         return request.key().isEmpty()
                 ? failure
-                : failure.unlessAlone(object + " is one that the store does not " + deed(request)
-                        + ", unlike others: it answered " + said + ".");
+                : failure.unlessAlone(object + ": the " + deed(request) + " request returned " + said
+                        + ", although requests for other objects succeed.");
     }
 
     private static String deed(StoreRequest request) {
@@ -184,13 +188,14 @@ final class StoreErrors {
     }
 
     private static StoreFailure refused(StoreAddress address, String why) {
-        return new StoreFailure(Kind.REFUSED, "The " + address + " cannot be used: " + why);
+        return new StoreFailure(Kind.REFUSED, "Cannot use " + address + ": " + why);
     }
 
     static StoreFailure brokeOff(StoreAddress address) {
         return new StoreFailure(
                 Kind.TEMPORARY,
-                "The object store (" + address + ") does not answer to the end: its connection ended or fell silent.");
+                "Remote storage (" + address
+                        + ") sent an incomplete response: the connection was closed or timed out.");
     }
 
     /** For a request that got no answer. A store may hang on some objects alone, as Ceph does while the disks that have them are away. */
@@ -199,9 +204,8 @@ final class StoreErrors {
         // Deletions would go on to the next object, and wait as long for each.
         boolean mayBeAlone = !request.key().isEmpty() && !request.method().equals(HttpMethod.DELETE);
         return mayBeAlone && !(cause instanceof StoreFailure)
-                ? failure.unlessAlone(
-                        "The object " + request.key() + " in " + address + " is one that the store does not "
-                                + deed(request) + ", unlike others: no whole answer comes.")
+                ? failure.unlessAlone("Object " + request.key() + " in " + address + ": the " + deed(request)
+                        + " request received no complete response, although requests for other objects succeed.")
                 : failure;
     }
 
@@ -213,13 +217,15 @@ final class StoreErrors {
                 ? said
                 : new StoreFailure(
                         Kind.TEMPORARY,
-                        "The object store (" + address + ") does not answer: " + SocketReasons.of(cause) + "."
+                        "Remote storage (" + address + ") is not responding: " + SocketReasons.of(cause) + "."
                                 + (cause instanceof SSLException
-                                        ? " Check whether remote.store.endpoint speaks https, and whether its certificate is for that host and by an authority that Java or remote.store.truststore.location knows."
+                                        ? " Check that remote.store.endpoint supports HTTPS, and that its certificate matches the host"
+                                                + " name and is signed by a CA in the JVM truststore or in remote.store.truststore.location."
                                                 + (!address.pathStyle()
                                                                 && address.bucket()
                                                                         .contains(".")
-                                                        ? " A wildcard certificate does not cover a bucket name with dots: set remote.store.path.style=true."
+                                                        ? " A wildcard certificate does not cover a bucket name with dots. Set"
+                                                                + " remote.store.path.style=true."
                                                         : "")
                                         : ""));
     }

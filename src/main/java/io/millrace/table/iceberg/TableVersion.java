@@ -39,7 +39,7 @@ public record TableVersion(
 
     /** The columns by the id of a schema, which a file or a snapshot names. */
     TableColumns columns(int schemaId) {
-        return Objects.requireNonNull(schemas.get(schemaId), "a schema that something names");
+        return Objects.requireNonNull(schemas.get(schemaId), "unknown schema ID");
     }
 
     /** The newest snapshot; empty for a table that never had a row. */

@@ -83,6 +83,6 @@ abstract class ColumnCell implements Cell {
 
     private IllegalStateException notOfThisKind() {
         return new IllegalStateException(
-                "column " + column.name() + " is " + column.type() + " and takes no such value");
+                "invalid value type for column " + column.name() + " of type " + column.type());
     }
 }

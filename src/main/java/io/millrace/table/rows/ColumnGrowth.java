@@ -66,8 +66,8 @@ final class ColumnGrowth {
 
     private Grown finish(List<Column> columns, Placement placement) throws MisfitException {
         if (count(columns) > ColumnBudget.MAX_COLUMNS) {
-            throw new MisfitException("with its fields the table would have more than " + ColumnBudget.MAX_COLUMNS
-                    + " columns, the most that it can have");
+            throw new MisfitException(
+                    "its fields would exceed the limit of " + ColumnBudget.MAX_COLUMNS + " columns per table");
         }
         return new Grown(new TableColumns(columns, lastColumnId), placement);
     }

@@ -23,8 +23,8 @@ import java.util.Optional;
  * and text where there is none. Stateless.
  */
 public final class FirstColumns {
-    private static final RowSchemas NONE =
-            tag -> Outcome.refused(Reason.INVALID_RECORD, "no records are read here, and so no " + tag);
+    private static final RowSchemas NONE = tag -> Outcome.refused(
+            Reason.INVALID_RECORD, "schema " + tag + " cannot be resolved because no records are read at this stage");
 
     private FirstColumns() {}
 

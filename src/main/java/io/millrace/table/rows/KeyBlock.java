@@ -87,7 +87,7 @@ public final class KeyBlock {
         ByteBuffer trailer = part(file, tail, fileBytes, end - TRAILER_BYTES, TRAILER_BYTES);
         int count = trailer.getInt();
         if (trailer.getInt() != MARK) {
-            throw new IOException("it has no list of its keys");
+            throw new IOException("it has no key list");
         }
         long start = end - TRAILER_BYTES - (long) count * HASH_BYTES;
         int atOnce = PIECE_BYTES / HASH_BYTES;

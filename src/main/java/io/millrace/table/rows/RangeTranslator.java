@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
 /** Translates record by record: the columns that it needs first, then its row. */
 public final class RangeTranslator implements RangeTranslation {
     private static final String TOO_FAR_AWAY =
-            "The timestamp of the record does not fit the table: it is more than 292,000 years from 1970, and a table counts microseconds in 64 bits.";
+            "The record timestamp is out of range for the table: it is more than 292,000 years from 1970,"
+                    + " which overflows a 64-bit microsecond column.";
 
     private final NewFiles files;
     private final NewFiles rejectedFiles;

@@ -212,7 +212,8 @@ final class RowSide {
 
     /** The reason for a record to be rejected. */
     String reason(Optional<FramedPayload> framed, MisfitException misfit) {
-        String schema = framed.map(each -> " with the schema of " + each.tag()).orElse("");
-        return "The " + name + schema + " does not fit the table: " + Quoted.ended(String.valueOf(misfit.getMessage()));
+        String schema = framed.map(each -> " with schema " + each.tag()).orElse("");
+        return "The " + name + schema + " cannot be converted to table columns: "
+                + Quoted.ended(String.valueOf(misfit.getMessage()));
     }
 }

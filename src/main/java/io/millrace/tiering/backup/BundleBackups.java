@@ -117,7 +117,7 @@ public final class BundleBackups {
             if (!corrupt || ++loadFailures < INDEX_ATTEMPTS) {
                 return Future.failedFuture(failure);
             }
-            log.warn("{} The backups of this node are written again in full.", failure.getMessage());
+            log.warn("{} This broker will write a new full backup.", failure.getMessage());
             return Future.succeededFuture(Optional.empty());
         });
     }

@@ -29,7 +29,7 @@ public final class NodeIndexes {
                 return Future.succeededFuture(BackupIndex.of(bytes.getBytes()));
             } catch (UnreadableObjectException corrupt) {
                 return Future.failedFuture(
-                        StoreFailure.spoilt("Object " + key + " cannot be used: " + corrupt.getMessage() + "."));
+                        StoreFailure.spoilt("Object " + key + " is unreadable: " + corrupt.getMessage() + "."));
             }
         });
     }

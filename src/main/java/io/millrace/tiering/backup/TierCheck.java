@@ -66,7 +66,7 @@ public final class TierCheck {
                 Manifest manifest = Manifest.of(read.result().getBytes());
                 return store.sizes(folder).map(sizes -> missing(manifest, mark, folder, sizes));
             } catch (UnreadableObjectException corrupt) {
-                return all(mark, key + " cannot be used: " + corrupt.getMessage());
+                return all(mark, key + " is unreadable: " + corrupt.getMessage());
             }
         });
     }

@@ -175,7 +175,7 @@ class ClassicGroupTest {
         first.joined(first.join());
         first.sync(Map.of());
         Rebalance last = lastRebalance();
-        assertThat(last.reasons().get(0)).contains(second.memberId).contains("not heard of");
+        assertThat(last.reasons().get(0)).contains(second.memberId).contains("no heartbeat");
         assertThat(last.memberCount()).isEqualTo(1);
     }
 

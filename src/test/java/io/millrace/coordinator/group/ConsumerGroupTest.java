@@ -165,7 +165,7 @@ class ConsumerGroupTest {
         var rebalances = driver.send(new RebalanceHistory(GROUP)).reply().rebalances();
         assertThat(rebalances.get(rebalances.size() - 1).reasons().get(0))
                 .contains("m-1")
-                .contains("not heard of");
+                .contains("no heartbeat");
     }
 
     /** A Java client whose polls are too far apart leaves, and comes back with its next poll under the same id. */

@@ -172,7 +172,7 @@ class GroupHeapTest {
         fill();
 
         assertThat(heap.account().usedBytes()).isBetween(LIMIT_BYTES / 4, LIMIT_BYTES / 3);
-        assertThat(commit("new", 0, "").orElseThrow().message()).contains("3.0 times");
+        assertThat(commit("new", 0, "").orElseThrow().message()).contains("multiplied by 3.0");
     }
 
     @Test

@@ -105,7 +105,7 @@ class MigrationTest {
         assertThat(driver.send(new RebalanceHistory(GROUP)).reply().rebalances())
                 .flatExtracting(Rebalance::reasons)
                 .anyMatch(reason -> reason.contains("m-1 joined"))
-                .anyMatch(reason -> reason.contains("the last member of the consumer protocol has gone"));
+                .anyMatch(reason -> reason.contains("last member using the consumer protocol"));
     }
 
     @Test

@@ -81,6 +81,6 @@ class RebalanceTroubleTest {
 
         assertThat(troubles())
                 .hasSize(3)
-                .allSatisfy(trouble -> assertThat(trouble).contains("was not heard of"));
+                .allSatisfy(trouble -> assertThat(trouble).contains("no heartbeat"));
     }
 }

@@ -120,7 +120,7 @@ class StreamsGroupTest {
 
         assertThat(driver.send(new RebalanceHistory(GROUP)).reply().rebalances())
                 .flatExtracting(Rebalance::reasons)
-                .containsExactly("member a joined", "all topics of the application are there");
+                .containsExactly("member a joined", "all topics of the topology are available");
     }
 
     @Test
@@ -145,7 +145,7 @@ class StreamsGroupTest {
         assertThat(described().moves())
                 .filteredOn(move -> move.to().equals("b"))
                 .hasSize(4)
-                .allSatisfy(move -> assertThat(move.why()).contains("had 8 active tasks and is to have 4"));
+                .allSatisfy(move -> assertThat(move.why()).contains("from 8 to 4 active tasks"));
     }
 
     @Test

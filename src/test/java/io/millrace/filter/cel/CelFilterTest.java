@@ -88,16 +88,16 @@ class CelFilterTest {
 
         assertThat(misspelt.missingField()).contains("No record had the field value.prcie. Did you mean value.price?");
         assertThat(wrong.missingField())
-                .contains("No record had the field value.amount. There are: items, n, name, price, z.");
+                .contains("No record had the field value.amount. Available fields: items, n, name, price, z.");
         assertThat(sometimes.missingField()).isEmpty();
         assertThat(compiled("has(value.none)").missingField()).isEmpty();
     }
 
     @Test
     void saysWhatToWriteForOperatorsOfOtherLanguages() {
-        assertThat(faulty("value.n = 5").message()).isEqualTo("Write == for =.");
-        assertThat(faulty("value.name = 'a = b'").message()).isEqualTo("Write == for =.");
-        assertThat(faulty("value.n == 5 AND value.price > 1").message()).isEqualTo("Write && for AND.");
+        assertThat(faulty("value.n = 5").message()).isEqualTo("Use == instead of =.");
+        assertThat(faulty("value.name = 'a = b'").message()).isEqualTo("Use == instead of =.");
+        assertThat(faulty("value.n == 5 AND value.price > 1").message()).isEqualTo("Use && instead of AND.");
         assertThat(faulty("price > 5").message()).contains("value.price");
         assertThat(test("value.name != 'x = y and z'")).isEqualTo(ACCEPTED);
     }
@@ -110,9 +110,9 @@ class CelFilterTest {
                 .extracting(Faulty::line, Faulty::column)
                 .containsExactly(2, 3);
         assertThat(faulty("value.price >").column()).isEqualTo(14);
-        assertThat(faulty("value.price >").message()).isEqualTo("it ends too early.");
+        assertThat(faulty("value.price >").message()).isEqualTo("unexpected end of expression.");
         assertThat(faulty("value.price >> 1").message()).isEqualTo("unexpected '>'.");
-        assertThat(faulty("1 + 1").message()).contains("true or false");
+        assertThat(faulty("1 + 1").message()).contains("must evaluate to a boolean");
         assertThat(faulty("a".repeat(5_000)).message()).contains("4096");
     }
 

@@ -124,7 +124,7 @@ class SharedTopicTest {
                                                     .put("version", 1)))
                             .encode());
             assertThat(RegistryProbe.code(refused)).isEqualTo(42201);
-            assertThat(refused.body()).contains("circle");
+            assertThat(refused.body()).contains("circular reference");
         }
     }
 }

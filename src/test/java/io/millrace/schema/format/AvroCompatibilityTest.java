@@ -52,8 +52,8 @@ class AvroCompatibilityTest {
 
         assertThat(problems)
                 .containsExactly(
-                        "The new schema cannot read what was written with version 4: at /fields/1: field f2 of Rec is"
-                                + " not in what was written, and it has no default.");
+                        "The new schema cannot read data written with version 4: at /fields/1: field f2 of Rec is"
+                                + " missing from the writer schema and has no default value.");
     }
 
     @Test
@@ -69,7 +69,7 @@ class AvroCompatibilityTest {
         List<String> problems =
                 Compatibility.problems(CompatibilityLevel.BACKWARD, large, List.of(new EarlierVersion(1, large)));
 
-        assertThat(problems).singleElement().asString().contains("too large to be compared");
+        assertThat(problems).singleElement().asString().contains("too large to compare");
     }
 
     private static ParsedSchema record(String fields) {

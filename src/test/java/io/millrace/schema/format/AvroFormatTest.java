@@ -83,16 +83,16 @@ class AvroFormatTest {
             delimiter = '|',
             quoteCharacter = '`',
             value = {
-                "\"id\":7 | \"id\":\"7\" | at id: the schema wants a long, but there is the text \"7\".",
-                "\"id\":7 | \"id\":7.5 | at id: the schema wants a long, but there is the number 7.5.",
-                "\"id\":7, | | at id: it is missing, and the schema has no default for it.",
-                "12.50 | 12.505 | at price: a decimal with 2 digits behind the point does not hold the number.",
-                "12.50 | 123456789 | at price: a decimal of 9 digits, 2 of them behind the point, does not hold the number.",
-                "2026-12-21\" | 21.12.2026\" | at day: a date is written as 2026-12-31",
-                "\"grün\" | 5 | at note: the schema wants null or a string, but there is the number 5.",
-                "\"b\" | null | at tags[1]: the schema wants a string, but there is null.",
-                "\"vip\" | \"wip\" | at customer: record com.shop.Customer has no field wip; it has name and vip.",
-                "{\"name\" | {name | not JSON, line 1, column",
+                "\"id\":7 | \"id\":\"7\" | at id: expected a long, but found the string \"7\".",
+                "\"id\":7 | \"id\":7.5 | at id: expected a long, but found the number 7.5.",
+                "\"id\":7, | | at id: the field is missing and has no default",
+                "12.50 | 12.505 | at price: the number has too many fractional digits for a decimal with scale 2",
+                "12.50 | 123456789 | at price: the number is out of range for a decimal with precision 9 and scale 2",
+                "2026-12-21\" | 21.12.2026\" | at day: expected a date such as 2026-12-31",
+                "\"grün\" | 5 | at note: expected null or a string, but found the number 5.",
+                "\"b\" | null | at tags[1]: expected a string, but found null.",
+                "\"vip\" | \"wip\" | at customer: record com.shop.Customer has no field wip. Valid fields: name and vip.",
+                "{\"name\" | {name | invalid JSON, line 1, column",
             })
     void whatDoesNotFitIsSaidWithItsPlace(String good, String bad, String message) {
         ParsedSchema schema = avro(ORDER);
@@ -100,7 +100,7 @@ class AvroFormatTest {
         Outcome<byte[]> outcome = schema.encode(PLAIN.replace(good, bad == null ? "" : bad), JsonForm.PLAIN);
 
         assertThat(refusal(outcome))
-                .startsWith("The value does not fit the Avro schema com.shop.Order: ")
+                .startsWith("The value does not match the Avro schema com.shop.Order: ")
                 .contains(message);
     }
 
@@ -113,7 +113,7 @@ class AvroFormatTest {
             Outcome<String> outcome = decode(schema, java.util.Arrays.copyOf(bytes, length), JsonForm.PLAIN);
 
             assertThat(refusal(outcome))
-                    .startsWith("The bytes are not what the Avro schema com.shop.Order describes: at ");
+                    .startsWith("The data cannot be decoded with the Avro schema com.shop.Order: at ");
         }
     }
 
@@ -122,20 +122,18 @@ class AvroFormatTest {
             delimiter = '|',
             quoteCharacter = '`',
             value = {
-                "{\"type\": | not JSON, line 1, column",
+                "{\"type\": | invalid JSON, line 1, column",
                 "{\"type\": \"record\", \"name\": \"A\", \"fields\": [{\"name\": \"f\", \"type\": \"Unknown\"}]} | Unknown",
                 "{\"type\": \"record\", \"name\": \"A\", \"fields\": [{\"name\": \"f\", \"type\": \"int\", \"default\": \"x\"}]} | Invalid default",
                 "{\"type\": \"enum\", \"name\": \"E\", \"symbols\": [\"a b\"]} | a b",
-                "`` | there is no JSON, only an empty text",
+                "`` | the input is empty",
                 "5 | 5",
             })
     void brokenSchemasAreRefusedWithASentence(String text, String message) {
         Outcome<ParsedSchema> outcome =
                 SchemaFormats.parse(new SchemaText(SchemaType.AVRO, text), ReferenceLookup.NONE);
 
-        assertThat(refusal(outcome))
-                .startsWith("The AVRO schema cannot be used: ")
-                .contains(message);
+        assertThat(refusal(outcome)).startsWith("Invalid AVRO schema: ").contains(message);
     }
 
     @Test
@@ -164,7 +162,7 @@ class AvroFormatTest {
 
         Outcome<ParsedSchema> outcome = SchemaFormats.parse(text, reference -> Optional.of(text));
 
-        assertThat(refusal(outcome)).contains("in a circle: version 3 of subject a");
+        assertThat(refusal(outcome)).contains("circular reference: version 3 of subject a");
     }
 
     /** Properties of the kind that Debezium adds, each where Confluent's registry has it: after what Avro knows, in the order of their names. */

@@ -44,14 +44,14 @@ class BadRecordTest {
 
         String message = refusal(nulls, new byte[] {-2, -1, -1, -1, -1, -1, -1, -1, 127, 0});
 
-        assertThat(message).contains("elements that take no bytes");
+        assertThat(message).contains("zero-length elements");
     }
 
     @Test
     void aLengthBeyondTheRecordTakesNoMemory() {
         ParsedSchema text = parse(SchemaType.AVRO, "\"string\"");
 
-        assertThat(refusal(text, new byte[] {-2, -1, -1, -1, 15, 'a'})).contains("but 1 are left");
+        assertThat(refusal(text, new byte[] {-2, -1, -1, -1, 15, 'a'})).contains("with 1 remaining");
     }
 
     @Test
@@ -79,6 +79,6 @@ class BadRecordTest {
         bytes[1] = (byte) 0x89;
         bytes[2] = 0x7a;
 
-        assertThat(refusal(wide, bytes)).contains("as JSON it has more than");
+        assertThat(refusal(wide, bytes)).contains("JSON representation exceeds");
     }
 }

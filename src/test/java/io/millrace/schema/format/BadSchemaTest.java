@@ -62,9 +62,7 @@ class BadSchemaTest {
 
             assertThat(outcome).isInstanceOf(Refused.class);
             String message = ((Refused<ParsedSchema>) outcome).refusal().message();
-            assertThat(message)
-                    .startsWith("The " + type + " schema cannot be used: ")
-                    .hasSizeLessThan(1_000);
+            assertThat(message).startsWith("Invalid " + type + " schema: ").hasSizeLessThan(1_000);
         });
     }
 

@@ -68,7 +68,7 @@ class RowShapeTest {
                 new SchemaText(SchemaType.JSON, json + "}}", List.of()))) {
             assertThatThrownBy(() -> shape(text.type(), text.text()))
                     .isInstanceOf(MisfitException.class)
-                    .hasMessage("it describes more than 5000 columns, the most that a table can have");
+                    .hasMessageContaining("more than 5000 columns");
         }
     }
 

@@ -108,16 +108,16 @@ class ProtobufJsonTest {
             delimiter = '|',
             quoteCharacter = '`',
             value = {
-                "{\"order_id\": \"x\"} | at order_id: the schema wants a whole number from -9223372036854775808",
-                "{\"order_id\": 1.5} | but there is the number 1.5",
-                "{\"lines\": [{}, {\"count\": -1}]} | at lines[1].count: the schema wants a whole number from 0 to 4294967295",
-                "{\"lines\": 5} | at lines: the schema wants a list, but there is the number 5",
-                "{\"state\": \"LOST\"} | enum shop.State has no the text \"LOST\"; it has NEW and SENT",
-                "{\"custmer\": 5} | message shop.Order has no field custmer; it has order_id, customer_name",
-                "{\"card\": \"1\", \"iban\": \"2\"} | at iban: only one of the fields of payment can be set, and card is",
-                "{\"placed_at\": \"yesterday\"} | a time is written as 2026-12-31T23:59:59.5Z, not as \"yesterday\"",
-                "{\"@type\": \"shop.Gift\"} | there is no message shop.Gift; there are shop.Order and shop.Refund",
-                "[] | the schema wants a message shop.Order, but there is a list",
+                "{\"order_id\": \"x\"} | at order_id: expected an integer from -9223372036854775808",
+                "{\"order_id\": 1.5} | but found the number 1.5",
+                "{\"lines\": [{}, {\"count\": -1}]} | at lines[1].count: expected an integer from 0 to 4294967295",
+                "{\"lines\": 5} | at lines: expected an array, but found the number 5",
+                "{\"state\": \"LOST\"} | \"LOST\" is not a value of enum shop.State. Valid values: NEW and SENT",
+                "{\"custmer\": 5} | message shop.Order has no field custmer. Valid fields: order_id, customer_name",
+                "{\"card\": \"1\", \"iban\": \"2\"} | at iban: only one field of oneof payment can be set, and card is",
+                "{\"placed_at\": \"yesterday\"} | such as 2026-12-31T23:59:59.5Z, but found \"yesterday\"",
+                "{\"@type\": \"shop.Gift\"} | unknown message shop.Gift. Valid messages: shop.Order and shop.Refund",
+                "[] | expected a message shop.Order, but found an array",
             })
     void whatDoesNotFitIsSaidWithItsPlace(String json, String message) {
         Outcome<byte[]> outcome = parse(SHOP).encode(json, JsonForm.PLAIN);

@@ -135,7 +135,7 @@ class ObjectStoreIT {
         assertThatThrownBy(() -> lost.put("a", Buffer.buffer()).await()).hasMessageContaining("does not exist");
         assertThatThrownBy(() -> store(server.url(), "wrong").list("", "").await())
                 .hasMessageContaining("remote.store.secret.key");
-        assertThatThrownBy(() -> behind.list("", "").await()).hasMessageContaining("Set the clock");
+        assertThatThrownBy(() -> behind.list("", "").await()).hasMessageContaining("clock skew");
     }
 
     private static ObjectStore store(String url, String secret) {

@@ -85,7 +85,7 @@ class StoreClientTest {
         StoreClient client = client(PATIENCE_MS);
 
         assertThatThrownBy(() -> get(client, "whole", Intake.into(new byte[SIZE_BYTES], SIZE_BYTES - 1, 100)))
-                .hasMessageContaining("more than 1048575 bytes");
+                .hasMessageContaining("exceeds 1048575 bytes");
         assertThat(get(client, "missing", Intake.buffer(0, 100)).status()).isEqualTo(404);
     }
 

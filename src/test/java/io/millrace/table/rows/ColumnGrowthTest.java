@@ -161,7 +161,7 @@ class ColumnGrowthTest {
 
         assertThatThrownBy(() -> ColumnGrowth.withFields(table, new Fields(numbered(3_000, 6_000))))
                 .isInstanceOf(MisfitException.class)
-                .hasMessage("with its fields the table would have more than 5000 columns, the most that it can have");
+                .hasMessageContaining("limit of 5000 columns");
     }
 
     private static List<Field> numbered(int from, int toExclusive) {

@@ -94,7 +94,7 @@ final class Ownership {
         long budget =
                 partitionCounts.values().stream().mapToLong(Integer::longValue).sum() * Math.max(1, loads.size());
         while (loads.stream().sorted(LEAST_FIRST.reversed()).anyMatch(from -> moveOne(from, subscribers))) {
-            Invariants.check(--budget >= 0, "an assignment does not come to an end");
+            Invariants.check(--budget >= 0, "the assignment does not converge");
         }
     }
 

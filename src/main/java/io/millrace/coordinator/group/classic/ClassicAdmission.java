@@ -19,9 +19,9 @@ public final class ClassicAdmission {
             if (holder.isPresent() && !holder.get().id().equals(memberId)) {
                 return Outcome.refused(
                         Reason.FENCED_INSTANCE_ID,
-                        "Instance " + instanceId.get() + " of group " + group.groupId() + " is member "
-                                + holder.get().id() + " now, not " + memberId
-                                + ": two consumers have the same group.instance.id, or one was restarted.");
+                        "Static member " + instanceId.get() + " of group " + group.groupId() + " now has member ID "
+                                + holder.get().id() + ", not " + memberId
+                                + ". Two consumers use the same group.instance.id, or the consumer was restarted.");
             }
             if (holder.isEmpty()) {
                 return new Outcome.Refused<>(GroupRefusals.stranger(group.groupId(), memberId));
@@ -40,8 +40,9 @@ public final class ClassicAdmission {
         if (admission instanceof Outcome.Done && generationId != group.generationId()) {
             return Outcome.refused(
                     Reason.ILLEGAL_GENERATION,
-                    "Member " + memberId + " of group " + group.groupId() + " is in generation " + generationId
-                            + " and the group in " + group.generationId() + ": join again.");
+                    "Member " + memberId + " of group " + group.groupId() + " sent generation " + generationId
+                            + ", but the current generation is " + group.generationId()
+                            + ". The member must rejoin the group.");
         }
         return admission;
     }

@@ -111,7 +111,7 @@ public final class ClassicGroup implements Group {
 
     /** The group as it is to be stored when its last member has gone. */
     ClassicGroupSnapshot emptySnapshot(long nowMs) {
-        Invariants.check(members.isEmpty(), "group %s has members and is to be empty", groupId);
+        Invariants.check(members.isEmpty(), "group %s must be empty but has members", groupId);
         return new ClassicGroupSnapshot(
                 protocolType, generationId + 1, Optional.empty(), Optional.empty(), nowMs, List.of());
     }
@@ -134,7 +134,7 @@ public final class ClassicGroup implements Group {
         members.pendingSyncs().clear();
         members.all().forEach(member -> members.pendingSyncs().add(member.id()));
         initialDelay = null;
-        become(GroupState.COMPLETING_REBALANCE, members.count() + " members have joined");
+        become(GroupState.COMPLETING_REBALANCE, members.count() + " members joined");
     }
 
     /** Begins a rebalance in which every member has to join again. */
@@ -149,7 +149,7 @@ public final class ClassicGroup implements Group {
     }
 
     private void become(GroupState next, String reason) {
-        Invariants.check(state.canBecome(next), "group %s cannot go from %s to %s", groupId, state, next);
+        Invariants.check(state.canBecome(next), "group %s cannot transition from %s to %s", groupId, state, next);
         log.info("Group {} generation {}: {} -> {}: {}", groupId, generationId, state, next, reason);
         state = next;
     }
@@ -238,7 +238,7 @@ public final class ClassicGroup implements Group {
                     ? Optional.empty()
                     : refusal(
                             Reason.UNKNOWN_MEMBER_ID,
-                            "Group " + groupId + " has members: only they may commit its offsets.");
+                            "Group " + groupId + " has active members. Only a member can commit offsets for it.");
         }
         if (ClassicAdmission.ofMember(this, commit.memberId(), commit.groupInstanceId(), commit.generationId())
                 instanceof Outcome.Refused<ClassicMember> stranger) {
@@ -247,7 +247,7 @@ public final class ClassicGroup implements Group {
         return state == GroupState.COMPLETING_REBALANCE && commit.transaction().isEmpty()
                 ? refusal(
                         Reason.REBALANCE_IN_PROGRESS,
-                        "Group " + groupId + " is rebalancing: commit when the assignment is there.")
+                        "Group " + groupId + " is rebalancing. Retry the commit after the rebalance completes.")
                 : Optional.empty();
     }
 
@@ -261,14 +261,18 @@ public final class ClassicGroup implements Group {
         if (state == GroupState.EMPTY || protocolType.equals(ConsumerSubscription.PROTOCOL_TYPE)) {
             return Optional.empty();
         }
-        return refusal(Reason.NON_EMPTY_GROUP, "Group " + groupId + " is in use: its offsets cannot be deleted.");
+        return refusal(
+                Reason.NON_EMPTY_GROUP,
+                "Cannot delete offsets of group " + groupId + " because the group is not empty.");
     }
 
     @Override
     public Optional<Refusal> admitDelete() {
         return state == GroupState.EMPTY
                 ? Optional.empty()
-                : refusal(Reason.NON_EMPTY_GROUP, "Group " + groupId + " has members: stop them to delete it.");
+                : refusal(
+                        Reason.NON_EMPTY_GROUP,
+                        "Group " + groupId + " is not empty. Stop its members before deleting it.");
     }
 
     @Override

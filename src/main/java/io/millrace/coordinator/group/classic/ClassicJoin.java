@@ -35,14 +35,15 @@ public final class ClassicJoin {
             turn.refuse(
                     replyTo,
                     Reason.GROUP_MAX_SIZE_REACHED,
-                    "Group " + group.groupId() + " has " + group.members().count() + " members and may have "
+                    "Group " + group.groupId() + " has " + group.members().count() + " members, and the maximum is "
                             + settings.maxSize() + " (group.max.size).");
         } else if (!group.supports(join.protocolType(), join.protocols())) {
             turn.refuse(
                     replyTo,
                     Reason.INCONSISTENT_GROUP_PROTOCOL,
-                    "The members of group " + group.groupId() + " have no protocol in common with this one: let all of"
-                            + " them use one protocol type and share an assignor.");
+                    "The member's protocols are incompatible with those of the existing members of group "
+                            + group.groupId()
+                            + ". All members must use the same protocol type and have an assignor in common.");
         } else if (join.memberId().isEmpty()) {
             joinAsStranger(group, join, replyTo, turn);
         } else {
@@ -59,8 +60,8 @@ public final class ClassicJoin {
         }
         return Optional.of(new Refusal(
                 Reason.INVALID_SESSION_TIMEOUT,
-                "session.timeout.ms is " + join.sessionTimeoutMs() + " and has to be from "
-                        + settings.minSessionTimeoutMs() + " to " + settings.maxSessionTimeoutMs()
+                "session.timeout.ms is " + join.sessionTimeoutMs() + ", but must be between "
+                        + settings.minSessionTimeoutMs() + " and " + settings.maxSessionTimeoutMs()
                         + " (group.min.session.timeout.ms, group.max.session.timeout.ms)."));
     }
 
@@ -83,7 +84,8 @@ public final class ClassicJoin {
         if (count > settings.maxSize()) {
             rebalance.membershipChanged(
                     group,
-                    RebalanceCause.wish(count + " members are more than group.max.size " + settings.maxSize()),
+                    RebalanceCause.wish(
+                            "the group size of " + count + " exceeds group.max.size (" + settings.maxSize() + ")"),
                     turn);
         }
     }
@@ -154,7 +156,7 @@ public final class ClassicJoin {
         }
         group.members().update(member, join);
         member.park(replyTo, turn);
-        String what = unchanged ? " joined again" : " changed its subscription";
+        String what = unchanged ? " rejoined" : " changed its subscription";
         rebalance.membershipChanged(group, because("member " + member.id() + what, join), turn);
     }
 

@@ -111,7 +111,10 @@ public final class ClassicMember {
 
     /** Parks a join until the generation begins. */
     void park(ReplyToken<JoinGroup.Reply> join, Turn<GroupEvent> turn) {
-        refuseJoin(Refusal.Reason.REBALANCE_IN_PROGRESS, "A newer join of member " + id + " took its place.", turn);
+        refuseJoin(
+                Refusal.Reason.REBALANCE_IN_PROGRESS,
+                "The request was superseded by a newer JoinGroup request from member " + id + ".",
+                turn);
         parkedJoin = join;
     }
 
@@ -133,7 +136,10 @@ public final class ClassicMember {
 
     /** Parks a sync until the leader has assigned. */
     void parkSync(ReplyToken<SyncGroup.Reply> sync, Turn<GroupEvent> turn) {
-        refuseSync(Refusal.Reason.REBALANCE_IN_PROGRESS, "A newer sync of member " + id + " took its place.", turn);
+        refuseSync(
+                Refusal.Reason.REBALANCE_IN_PROGRESS,
+                "The request was superseded by a newer SyncGroup request from member " + id + ".",
+                turn);
         parkedSync = sync;
     }
 

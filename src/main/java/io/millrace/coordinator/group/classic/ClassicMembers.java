@@ -29,10 +29,10 @@ public final class ClassicMembers {
     private long heapBytes;
 
     void add(ClassicMember member) {
-        Invariants.check(byId.put(member.id(), member) == null, "%s is a member already", member.id());
+        Invariants.check(byId.put(member.id(), member) == null, "%s is already a member", member.id());
         member.instanceId().ifPresent(instanceId -> {
             String other = idsByInstance.put(instanceId, member.id());
-            Invariants.check(other == null, "instance %s is a member twice", instanceId);
+            Invariants.check(other == null, "duplicate static member %s", instanceId);
         });
         heapBytes += member.heapBytes();
         removePending(member.id());

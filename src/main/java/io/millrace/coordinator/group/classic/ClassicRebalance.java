@@ -42,7 +42,7 @@ public final class ClassicRebalance {
         for (ClassicMember member : List.copyOf(group.members().all())) {
             if (member.refuseSync(
                     Reason.REBALANCE_IN_PROGRESS,
-                    "Group " + group.groupId() + " rebalances again: " + reason + ".",
+                    "Group " + group.groupId() + " started another rebalance: " + reason + ".",
                     turn)) {
                 startSession(group, member, turn);
             }
@@ -112,7 +112,8 @@ public final class ClassicRebalance {
             if (!member.hasJoined() && member.instanceId().isEmpty()) {
                 group.history()
                         .note(
-                                RebalanceCause.trouble("member " + member.id() + " did not join again in time"),
+                                RebalanceCause.trouble(
+                                        "member " + member.id() + " did not rejoin within the rebalance timeout"),
                                 turn.nowMs());
                 group.members().remove(member);
                 turn.cancel(new GroupTimer.Session(group.groupId(), member.id()));

@@ -28,7 +28,7 @@ public final class ClassicSessions {
                 turn.refuse(
                         replyTo,
                         Reason.REBALANCE_IN_PROGRESS,
-                        "Group " + group.groupId() + " is rebalancing: join again.");
+                        "Group " + group.groupId() + " is rebalancing. The member must rejoin the group.");
             } else {
                 turn.answer(replyTo, new Heartbeat.Reply());
             }
@@ -48,7 +48,7 @@ public final class ClassicSessions {
                 group,
                 member,
                 RebalanceCause.trouble(
-                        "member " + memberId + " was not heard of for " + member.sessionTimeoutMs() + " ms"),
+                        "member " + memberId + " sent no heartbeat for " + member.sessionTimeoutMs() + " ms"),
                 turn));
     }
 

@@ -35,7 +35,7 @@ public final class ClassicSync {
                         replyTo,
                         Reason.INCONSISTENT_GROUP_PROTOCOL,
                         "Group " + group.groupId() + " uses protocol " + group.protocolType() + "/"
-                                + group.protocolName() + ", not the one this sync is for.");
+                                + group.protocolName() + ", which does not match the SyncGroup request.");
             } else {
                 syncMember(group, known.value(), sync, replyTo, turn);
             }
@@ -64,7 +64,7 @@ public final class ClassicSync {
                 turn.refuse(
                         replyTo,
                         Reason.REBALANCE_IN_PROGRESS,
-                        "Group " + group.groupId() + " rebalances again: join first.");
+                        "Group " + group.groupId() + " started another rebalance. The member must rejoin the group.");
             case COMPLETING_REBALANCE -> {
                 member.parkSync(replyTo, turn);
                 arrived(group, member, turn);
@@ -112,13 +112,15 @@ public final class ClassicSync {
         for (ClassicMember member : absent) {
             group.history()
                     .note(
-                            RebalanceCause.trouble("member " + member.id() + " did not ask for its assignment in time"),
+                            RebalanceCause.trouble(
+                                    "member " + member.id() + " did not send a SyncGroup request in time"),
                             turn.nowMs());
             removal.detach(group, member, turn);
         }
         rebalance.membershipChanged(
                 group,
-                RebalanceCause.trouble(absent.size() + " members were removed because they did not sync in time"),
+                RebalanceCause.trouble(
+                        absent.size() + " members were removed because they did not send a SyncGroup request in time"),
                 turn);
     }
 }

@@ -104,13 +104,13 @@ public final class ConsumerProtocol {
     private static int count(ByteBuffer in) {
         int count = in.getInt();
         if (count < 0 || count > in.remaining()) {
-            throw new IllegalArgumentException("count " + count);
+            throw new IllegalArgumentException("invalid element count " + count);
         }
         return count;
     }
 
     private static String string(ByteBuffer in) {
-        return nullableString(in).orElseThrow(() -> new IllegalArgumentException("a string is missing"));
+        return nullableString(in).orElseThrow(() -> new IllegalArgumentException("a non-nullable string is null"));
     }
 
     private static Optional<String> nullableString(ByteBuffer in) {
@@ -127,7 +127,7 @@ public final class ConsumerProtocol {
     private static int skipBytes(ByteBuffer in) {
         int length = Math.max(in.getInt(), 0);
         if (length > in.remaining()) {
-            throw new IllegalArgumentException("user bytes " + length);
+            throw new IllegalArgumentException("invalid user data length " + length);
         }
         in.position(in.position() + length);
         return length;

@@ -43,7 +43,7 @@ public final class ConsumerSubscription {
         short version = metadata.getShort();
         int count = metadata.getInt();
         if (version < 0 || count < 0) {
-            throw new IllegalArgumentException("version " + version + ", " + count + " topics");
+            throw new IllegalArgumentException("invalid subscription: version " + version + ", " + count + " topics");
         }
         for (int topic = 0; topic < count; topic++) {
             byte[] name = new byte[Short.toUnsignedInt(metadata.getShort())];

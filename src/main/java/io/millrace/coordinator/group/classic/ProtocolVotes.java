@@ -25,7 +25,7 @@ public final class ProtocolVotes {
     public static String winner(Collection<ClassicMember> members) {
         Set<String> candidates = names(members.iterator().next().protocols());
         members.forEach(member -> candidates.retainAll(names(member.protocols())));
-        Invariants.check(!candidates.isEmpty(), "members without a common protocol are in one group");
+        Invariants.check(!candidates.isEmpty(), "the members of a group have no protocol in common");
         Map<String, Integer> votes = new LinkedHashMap<>();
         for (ClassicMember member : members) {
             votes.merge(vote(member, candidates), 1, Integer::sum);

@@ -43,7 +43,7 @@ final class StaticMemberReplacement {
 
     private static ClassicMember takePlace(
             ClassicGroup group, ClassicMember old, String newId, JoinGroup join, Turn<GroupEvent> turn) {
-        String fenced = "Member " + old.id() + " was replaced by a newer one with the same group.instance.id.";
+        String fenced = "Member " + old.id() + " was fenced by a newer member with the same group.instance.id.";
         old.refuseJoin(Reason.FENCED_INSTANCE_ID, fenced, turn);
         old.refuseSync(Reason.FENCED_INSTANCE_ID, fenced, turn);
         ClassicMember member = old.restarted(newId, join);

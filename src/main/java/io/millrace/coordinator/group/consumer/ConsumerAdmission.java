@@ -22,9 +22,10 @@ public final class ConsumerAdmission {
             boolean classic = known.value().spec().classic().isPresent();
             return Outcome.refused(
                     classic ? Reason.ILLEGAL_GENERATION : Reason.STALE_MEMBER_EPOCH,
-                    "Member " + memberId + " of group " + group.groupId() + " is in epoch "
-                            + known.value().progress().memberEpoch() + ", not " + memberEpoch
-                            + (classic ? ": join again." : ": heartbeat and try again."));
+                    "Member " + memberId + " of group " + group.groupId() + " sent epoch " + memberEpoch
+                            + ", but its current epoch is "
+                            + known.value().progress().memberEpoch()
+                            + (classic ? ". The member must rejoin the group." : ". Retry after the next heartbeat."));
         }
         return member;
     }
@@ -69,9 +70,9 @@ public final class ConsumerAdmission {
         if (holder.isPresent() && !holder.get().memberId().equals(memberId)) {
             return Outcome.refused(
                     Reason.FENCED_INSTANCE_ID,
-                    "Instance " + instanceId + " of group " + group.groupId() + " is member "
-                            + holder.get().memberId() + " now, not " + memberId
-                            + ": two consumers have the same group.instance.id, or one was restarted.");
+                    "Static member " + instanceId + " of group " + group.groupId() + " now has member ID "
+                            + holder.get().memberId() + ", not " + memberId
+                            + ". Two consumers use the same group.instance.id, or the consumer was restarted.");
         }
         return holder.map(Outcome::done)
                 .orElseGet(() -> new Outcome.Refused<>(GroupRefusals.stranger(group.groupId(), memberId)));
@@ -91,8 +92,8 @@ public final class ConsumerAdmission {
         }
         return Outcome.refused(
                 Reason.FENCED_MEMBER_EPOCH,
-                "Member " + member.memberId() + " is in epoch " + progress.memberEpoch() + ", not " + receivedEpoch
-                        + ": give up all partitions and join again.");
+                "Member " + member.memberId() + " sent epoch " + receivedEpoch + ", but its current epoch is "
+                        + progress.memberEpoch() + ". The member must abandon all its partitions and rejoin.");
     }
 
     static Optional<Refusal> refusalOf(Outcome<ConsumerMember> admission) {

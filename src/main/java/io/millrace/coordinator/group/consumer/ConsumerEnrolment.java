@@ -82,8 +82,8 @@ public final class ConsumerEnrolment {
                 ? Outcome.done(holder.get())
                 : Outcome.refused(
                         Reason.UNRELEASED_INSTANCE_ID,
-                        "Instance " + instanceId + " of group " + group.groupId() + " is still member "
-                                + holder.get().memberId() + ": stop that one, or wait for its session to end.");
+                        "Instance ID " + instanceId + " of group " + group.groupId() + " is still in use by member "
+                                + holder.get().memberId() + ". Stop that member, or wait for its session to expire.");
     }
 
     private Outcome<ConsumerMember> enrolNew(
@@ -91,8 +91,8 @@ public final class ConsumerEnrolment {
         if (group.members().size() >= settings.maxSize()) {
             return Outcome.refused(
                     Reason.GROUP_MAX_SIZE_REACHED,
-                    "Group " + group.groupId() + " may have " + settings.maxSize()
-                            + " members (group.consumer.max.size) and has them.");
+                    "Group " + group.groupId() + " has reached its maximum size of " + settings.maxSize()
+                            + " members (group.consumer.max.size).");
         }
         specify(group, memberId, spec, turn);
         bump(group, group.departures().joined(memberId), turn);
@@ -184,7 +184,7 @@ public final class ConsumerEnrolment {
     public boolean downgradeIfDue(ConsumerGroup group, Turn<GroupEvent> turn) {
         boolean due = downgrade.isDue(group);
         if (due) {
-            downgrade.downgrade(group, "the last member of the consumer protocol has gone", turn);
+            downgrade.downgrade(group, "the last member using the consumer protocol left", turn);
         }
         return due;
     }

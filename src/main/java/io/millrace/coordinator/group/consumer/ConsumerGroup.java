@@ -266,7 +266,7 @@ public final class ConsumerGroup implements Group {
                 && commit.transaction().isEmpty()) {
             return Optional.of(new Refusal(
                     Reason.UNSUPPORTED_VERSION,
-                    "Members of consumer group " + groupId + " commit with version 9 or later of OffsetCommit."));
+                    "Members of consumer group " + groupId + " must use OffsetCommit version 9 or later."));
         }
         return ConsumerAdmission.refusalOf(ConsumerAdmission.ofCommit(this, commit.memberId(), commit.generationId()));
     }
@@ -296,7 +296,8 @@ public final class ConsumerGroup implements Group {
         return members.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Refusal(
-                        Reason.NON_EMPTY_GROUP, "Group " + groupId + " has members: stop them to delete it."));
+                        Reason.NON_EMPTY_GROUP,
+                        "Group " + groupId + " is not empty. Stop its members before deleting it."));
     }
 
     @Override

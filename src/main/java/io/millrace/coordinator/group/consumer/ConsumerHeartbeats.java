@@ -62,7 +62,7 @@ public final class ConsumerHeartbeats {
             ConsumerGroup group, ConsumerMember enrolled, Optional<PartitionSet> owned, Turn<GroupEvent> turn) {
         group.topics().refresh(catalog, turn.nowMs());
         if (group.topics().metadataHash(catalog) != group.metadataHash()) {
-            enrolment.bump(group, RebalanceCause.wish("topics that the group consumes have changed"), turn);
+            enrolment.bump(group, RebalanceCause.wish("the metadata of the subscribed topics changed"), turn);
         }
         if (group.isTargetDue(turn.nowMs(), timings.assignmentIntervalMs(group.groupId()))) {
             targets.make(group, turn);

@@ -65,20 +65,21 @@ public final class ConsumerSessions {
     public void onSessionOver(ConsumerGroup group, String memberId, Turn<GroupEvent> turn) {
         group.member(memberId)
                 .ifPresent(member ->
-                        remove(group, memberId, "was not heard of for " + timeoutMs(group, member) + " ms", turn));
+                        remove(group, memberId, "sent no heartbeat for " + timeoutMs(group, member) + " ms", turn));
     }
 
     /** A member that does not give up what it was told to, within its rebalance timeout, is out. */
     public void onRevocationOver(ConsumerGroup group, String memberId, Turn<GroupEvent> turn) {
         group.member(memberId)
                 .filter(member -> member.progress().phase() == MemberPhase.UNREVOKED_PARTITIONS)
-                .ifPresent(member -> remove(group, memberId, "did not give up partitions in time", turn));
+                .ifPresent(member ->
+                        remove(group, memberId, "did not revoke its partitions within the rebalance timeout", turn));
     }
 
     /** A classic member that heartbeats and does nothing else is out. */
     public void onRejoinOver(ConsumerGroup group, String memberId, Turn<GroupEvent> turn) {
         if (group.awaited().contains(memberId)) {
-            remove(group, memberId, "did not join again, or ask for its assignment, in time", turn);
+            remove(group, memberId, "did not send a JoinGroup or SyncGroup request in time", turn);
         }
     }
 

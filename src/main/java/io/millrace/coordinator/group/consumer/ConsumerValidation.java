@@ -26,7 +26,7 @@ public final class ConsumerValidation {
         if (assignor.isPresent()) {
             return Optional.of(new Refusal(
                     Reason.UNSUPPORTED_ASSIGNOR,
-                    "There is no assignor '" + assignor.get() + "' here; there are "
+                    "Assignor '" + assignor.get() + "' is not supported. Supported assignors: "
                             + String.join(", ", TargetAssignments.names()) + "."));
         }
         return heartbeat
@@ -37,36 +37,36 @@ public final class ConsumerValidation {
 
     private static String contradiction(ConsumerGroupHeartbeat heartbeat) {
         if (heartbeat.groupId().isBlank()) {
-            return "A group id must not be empty.";
+            return "GroupId can't be empty.";
         }
         if (heartbeat.memberId().isBlank()) {
-            return "A member id must not be empty.";
+            return "MemberId can't be empty.";
         }
         if (heartbeat.groupInstanceId().map(String::isEmpty).orElse(false)) {
-            return "An instance id must not be empty.";
+            return "InstanceId can't be empty.";
         }
         if (heartbeat.rackId().map(String::isEmpty).orElse(false)) {
-            return "A rack id must not be empty.";
+            return "RackId can't be empty.";
         }
         if (heartbeat.memberEpoch() < MemberProgress.AWAY) {
-            return "A member epoch of " + heartbeat.memberEpoch() + " means nothing.";
+            return "MemberEpoch " + heartbeat.memberEpoch() + " is invalid.";
         }
         if (heartbeat.memberEpoch() == MemberProgress.AWAY
                 && heartbeat.groupInstanceId().isEmpty()) {
-            return "Only a static member can leave for now: member epoch -2 needs an instance id.";
+            return "InstanceId can't be null when MemberEpoch is -2. Only a static member can leave temporarily.";
         }
         return heartbeat.memberEpoch() == JOINS ? contradictionOfJoin(heartbeat) : "";
     }
 
     private static String contradictionOfJoin(ConsumerGroupHeartbeat join) {
         if (join.rebalanceTimeoutMs() < 0) {
-            return "Whoever joins must say its rebalance timeout.";
+            return "RebalanceTimeoutMs must be provided in the first request.";
         }
         if (join.ownedPartitions().isEmpty() || !join.ownedPartitions().get().isEmpty()) {
-            return "Whoever joins must own no partitions, and say so.";
+            return "TopicPartitions must be an empty list when (re-)joining.";
         }
         if (join.subscribedTopicNames().isEmpty() && join.subscribedTopicRegex().isEmpty()) {
-            return "Whoever joins must subscribe to topics by name or by regular expression.";
+            return "SubscribedTopicNames or SubscribedTopicRegex must be set in the first request.";
         }
         return "";
     }
@@ -78,7 +78,7 @@ public final class ConsumerValidation {
         } catch (PatternSyntaxException e) {
             return Optional.of(new Refusal(
                     Reason.INVALID_REGULAR_EXPRESSION,
-                    "'" + regex + "' is not a regular expression of RE2: " + e.getDescription() + "."));
+                    "'" + regex + "' is not a valid RE2 regular expression: " + e.getDescription() + "."));
         }
     }
 }

@@ -81,7 +81,7 @@ public final class GroupEventCodec implements EventCodec<GroupEvent> {
     @Override
     public Optional<String> missed(ByteBuffer key) {
         int kind = new RecordReader(key).readShort();
-        return kind <= StreamsGroupCodec.TOPOLOGY ? Optional.empty() : Optional.of("kind " + kind);
+        return kind <= StreamsGroupCodec.TOPOLOGY ? Optional.empty() : Optional.of("record type " + kind);
     }
 
     /** Only commits of offsets may be part of a transaction, as in Kafka; other records say nothing there. */

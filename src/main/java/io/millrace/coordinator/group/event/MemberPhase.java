@@ -32,7 +32,7 @@ public enum MemberPhase {
 
     static MemberPhase of(int code) {
         if (code < 0 || code >= values().length) {
-            throw new IllegalArgumentException("there is no member state " + code);
+            throw new IllegalArgumentException("unknown member state " + code);
         }
         return values()[code];
     }

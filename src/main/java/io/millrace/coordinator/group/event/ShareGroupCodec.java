@@ -137,7 +137,7 @@ final class ShareGroupCodec {
         }
         RecordReader body = value.get();
         int version = body.readShort();
-        Invariants.check(version == VERSION, "share group record %d of version %d", kind, version);
+        Invariants.check(version == VERSION, "share group record type %d has unsupported version %d", kind, version);
         body.flexible(true);
         return switch (kind) {
             case MEMBER -> new ShareGroupEvent.MemberSpecified(groupId, memberId, spec(body));

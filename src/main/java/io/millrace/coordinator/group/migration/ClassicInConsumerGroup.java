@@ -63,8 +63,8 @@ public final class ClassicInConsumerGroup {
                     replyTo,
                     Reason.INCONSISTENT_GROUP_PROTOCOL,
                     "Group " + group.groupId()
-                            + " is a consumer group, and group.consumer.migration.policy=disabled keeps"
-                            + " the members of the other protocol out of it.");
+                            + " is a consumer group. Members that use the classic protocol cannot join it because"
+                            + " group.consumer.migration.policy=disabled.");
         } else if (!speaksAsConsumer(join) || !agrees(group, join)) {
             turn.refuse(replyTo, stranger(group));
         } else if (join.memberId().isEmpty()
@@ -87,8 +87,9 @@ public final class ClassicInConsumerGroup {
     private static Refusal stranger(ConsumerGroup group) {
         return new Refusal(
                 Reason.INCONSISTENT_GROUP_PROTOCOL,
-                "Group " + group.groupId() + " is a consumer group: only consumers that share an assignor with its"
-                        + " classic members may join it.");
+                "Group " + group.groupId()
+                        + " is a consumer group. Only consumers that have an assignor in common with its classic"
+                        + " members can join it.");
     }
 
     /** The group may be a classic one again some day, and then its members need a protocol in common. */
@@ -168,7 +169,7 @@ public final class ClassicInConsumerGroup {
                     replyTo,
                     Reason.INCONSISTENT_GROUP_PROTOCOL,
                     "Member " + member.memberId() + " of group " + group.groupId() + " uses protocol "
-                            + protocolName(member) + ", not the one this sync is for.");
+                            + protocolName(member) + ", which does not match the SyncGroup request.");
         } else if (isBehind(group, member)) {
             tellToJoin(group, member, replyTo, turn);
         } else {
@@ -227,7 +228,9 @@ public final class ClassicInConsumerGroup {
         ConsumerSessions.awaitJoin(group, member, turn);
         turn.refuse(
                 replyTo,
-                new Refusal(Reason.REBALANCE_IN_PROGRESS, "Group " + group.groupId() + " is rebalancing: join again."));
+                new Refusal(
+                        Reason.REBALANCE_IN_PROGRESS,
+                        "Group " + group.groupId() + " is rebalancing. The member must rejoin the group."));
     }
 
     private static Outcome<ConsumerMember> admit(

@@ -64,11 +64,12 @@ public final class OnlineUpgrade {
         if (!settings.migration().upgrades()) {
             return Optional.of(cannot(
                     group,
-                    "has members of the classic protocol: stop them to change it"
-                            + " (group.consumer.migration.policy)"));
+                    "has members that use the classic protocol, and group.consumer.migration.policy does not"
+                            + " allow an online upgrade. Stop those members first"));
         }
         if (!group.protocolType().equals(ConsumerSubscription.PROTOCOL_TYPE)) {
-            return Optional.of(cannot(group, "is one of " + group.protocolType() + ", not of consumers"));
+            return Optional.of(
+                    cannot(group, "uses the protocol type '" + group.protocolType() + "' instead of 'consumer'"));
         }
         if (group.members().count() > settings.maxSize()) {
             return Optional.of(cannot(group, "has more members than group.consumer.max.size"));
@@ -81,11 +82,13 @@ public final class OnlineUpgrade {
                 ConsumerProtocol.subscription(member.protocols().get(0).metadata());
         Optional<ConsumerProtocol.Assignment> assignment = ConsumerProtocol.assignment(member.assignment());
         if (subscription.isEmpty() || assignment.isEmpty()) {
-            return new Outcome.Refused<>(cannot(group, "has members whose subscription or assignment is not readable"));
+            return new Outcome.Refused<>(
+                    cannot(group, "has members whose subscription or assignment cannot be parsed"));
         }
         if (assignment.get().custom()) {
             return new Outcome.Refused<>(cannot(
-                    group, "uses an assignor that adds bytes of its own to assignments: change the assignor first"));
+                    group,
+                    "uses an assignor that adds user data to its assignments. Switch to another assignor first"));
         }
         // The members' own assignor may have given a partition twice: then the first keeps it.
         PartitionSet own = names.byId(assignment.get().partitions()).minus(taken);
@@ -103,11 +106,12 @@ public final class OnlineUpgrade {
     private static Refusal cannot(ClassicGroup group, String why) {
         return new Refusal(
                 Reason.GROUP_ID_NOT_FOUND,
-                "Group " + group.groupId() + " cannot become a consumer group: it " + why + ".");
+                "Cannot upgrade group " + group.groupId() + " to the consumer protocol because it " + why + ".");
     }
 
     private static void stopClassic(ClassicGroup group, Turn<GroupEvent> turn) {
-        String why = "Group " + group.groupId() + " changes to the consumer protocol: join again.";
+        String why = "Group " + group.groupId()
+                + " is being upgraded to the consumer protocol. The member must rejoin the group.";
         for (ClassicMember member : group.members().all()) {
             member.refuseJoin(Reason.REBALANCE_IN_PROGRESS, why, turn);
             member.refuseSync(Reason.REBALANCE_IN_PROGRESS, why, turn);

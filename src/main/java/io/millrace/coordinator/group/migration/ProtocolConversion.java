@@ -54,8 +54,8 @@ public final class ProtocolConversion {
                 ? new Refusal(
                         otherType.reason(),
                         otherType.message()
-                                + " The application still has instances with the classic protocol: stop them all. The"
-                                + " last one is gone when its session.timeout.ms has passed, 45 s by default; then this one can start.")
+                                + " The application still has instances that use the classic protocol. Stop all of them. This"
+                                + " instance can start when their session.timeout.ms (45 s by default) has expired.")
                 : otherType;
     }
 

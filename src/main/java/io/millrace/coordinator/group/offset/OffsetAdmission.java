@@ -45,7 +45,7 @@ final class OffsetAdmission {
                 ? Optional.empty()
                 : Optional.of(heap.reject(
                         Reason.POLICY_VIOLATION,
-                        (group.isPresent() ? "commit offsets of more partitions for group " : "create group ")
+                        (group.isPresent() ? "commit offsets for additional partitions in group " : "create group ")
                                 + groupId));
     }
 

@@ -73,7 +73,8 @@ public final class OffsetDecisions {
             return Optional.empty();
         }
         Reason reason = commit.supportsMemberEpochs() ? Reason.GROUP_ID_NOT_FOUND : Reason.ILLEGAL_GENERATION;
-        return Optional.of(new Refusal(reason, "There is no group '" + commit.groupId() + "': join it again."));
+        return Optional.of(new Refusal(
+                reason, "Group '" + commit.groupId() + "' does not exist. The member must rejoin the group."));
     }
 
     /** Its topic may have been deleted on the way here; a position of a newer one of that name must not be lost by it. */
@@ -84,16 +85,16 @@ public final class OffsetDecisions {
                 ? Optional.empty()
                 : Optional.of(new Refusal(
                         Reason.UNKNOWN_TOPIC_OR_PARTITION,
-                        "The topic of " + position.partition() + " that this commit is for was deleted."));
+                        "Cannot commit an offset for " + position.partition() + " because the topic was deleted."));
     }
 
     private Optional<Refusal> store(OffsetCommit commit, OffsetCommit.Position position, Turn<GroupEvent> turn) {
         if (position.metadata().length() > settings.metadataMaxBytes()) {
             return Optional.of(new Refusal(
                     Reason.OFFSET_METADATA_TOO_LARGE,
-                    "The metadata for " + position.partition() + " has "
-                            + position.metadata().length() + " characters and may have " + settings.metadataMaxBytes()
-                            + " (offset.metadata.max.bytes)."));
+                    "The offset metadata for " + position.partition() + " has "
+                            + position.metadata().length() + " characters, and the maximum is "
+                            + settings.metadataMaxBytes() + " (offset.metadata.max.bytes)."));
         }
         CommittedOffset committed = new CommittedOffset(
                 position.topicId(),
@@ -150,8 +151,8 @@ public final class OffsetDecisions {
         if (fetch.requireStable() && offsets.hasPending(fetch.groupId(), partition)) {
             Refusal unstable = new Refusal(
                     Reason.UNSTABLE_OFFSET_COMMIT,
-                    "A transaction that commits " + partition + " for group " + fetch.groupId()
-                            + " is open: ask again.");
+                    "Group " + fetch.groupId() + " has a pending transactional offset commit for " + partition
+                            + ". Retry the request.");
             return absent(partition, Optional.of(unstable));
         }
         return offsets.find(fetch.groupId(), partition)
@@ -186,8 +187,8 @@ public final class OffsetDecisions {
         if (group.isSubscribedTo(partition.topic())) {
             return Optional.of(new Refusal(
                     Reason.GROUP_SUBSCRIBED_TO_TOPIC,
-                    "Group " + group.groupId() + " consumes " + partition.topic()
-                            + ": stop its consumers to delete its offsets."));
+                    "Group " + group.groupId() + " is subscribed to topic " + partition.topic()
+                            + ". Stop its consumers before deleting its offsets."));
         }
         forget(group.groupId(), partition, turn);
         return Optional.empty();

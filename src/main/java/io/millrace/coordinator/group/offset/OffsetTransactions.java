@@ -110,8 +110,8 @@ public final class OffsetTransactions {
                 ? Optional.empty()
                 : Optional.of(new Refusal(
                         Reason.INVALID_TXN_STATE,
-                        "Producer " + producer.id() + " commits offsets with epoch " + producer.epoch()
-                                + " while its transaction of epoch " + pending.getAsInt() + " is open."));
+                        "Producer " + producer.id() + " cannot commit offsets with epoch " + producer.epoch()
+                                + " while its transaction with epoch " + pending.getAsInt() + " is open."));
     }
 
     /** Ends a transaction, once: where nothing of it is pending the end has come before, or there never was anything. */
@@ -126,15 +126,15 @@ public final class OffsetTransactions {
                     replyTo,
                     new Refusal(
                             Reason.INVALID_PRODUCER_EPOCH,
-                            "Producer " + end.producerId() + " has committed offsets with epoch " + pending.getAsInt()
-                                    + "; this is the end of a transaction of epoch " + end.producerEpoch() + "."));
+                            "Producer " + end.producerId() + " committed offsets with epoch " + pending.getAsInt()
+                                    + ", but the transaction marker has epoch " + end.producerEpoch() + "."));
         } else if (end.coordinatorEpoch() < offsets.coordinatorEpoch(end.producerId())) {
             turn.refuse(
                     replyTo,
                     new Refusal(
                             Reason.TRANSACTION_COORDINATOR_FENCED,
-                            "The end of a transaction of producer " + end.producerId() + " came from coordinator epoch "
-                                    + end.coordinatorEpoch() + ", after one of a newer epoch."));
+                            "The transaction marker for producer " + end.producerId() + " has coordinator epoch "
+                                    + end.coordinatorEpoch() + ", which is older than that of a previous marker."));
         } else {
             turn.emit(new GroupEvent.TransactionEnded(
                     end.producerId(), end.producerEpoch(), end.coordinatorEpoch(), end.commit()));

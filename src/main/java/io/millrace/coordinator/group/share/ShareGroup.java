@@ -237,7 +237,8 @@ public final class ShareGroup implements Group {
     private Refusal keepsNoOffsets() {
         return new Refusal(
                 Reason.GROUP_ID_NOT_FOUND,
-                "Group " + groupId + " is a share group: it commits no offsets, but acknowledges records.");
+                "Group " + groupId
+                        + " is a share group. Share groups acknowledge records instead of committing offsets.");
     }
 
     @Override
@@ -265,7 +266,8 @@ public final class ShareGroup implements Group {
         return members.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Refusal(
-                        Reason.NON_EMPTY_GROUP, "Group " + groupId + " has members: stop them to delete it."));
+                        Reason.NON_EMPTY_GROUP,
+                        "Group " + groupId + " is not empty. Stop its members before deleting it."));
     }
 
     @Override

@@ -30,9 +30,8 @@ public final class Departures {
         boolean cameBack = gone.remove(memberId);
         heapBytes -= cameBack ? sizeOf(memberId) : 0;
         return cameBack
-                ? RebalanceCause.trouble(
-                        "member " + memberId + " came back after it had left, as consumers do whose polls"
-                                + " are further apart than max.poll.interval.ms")
+                ? RebalanceCause.trouble("member " + memberId
+                        + " left and rejoined, which typically means that it exceeded max.poll.interval.ms")
                 : RebalanceCause.wish("member " + memberId + " joined");
     }
 

@@ -12,14 +12,14 @@ public final class GroupRefusals {
     public static Refusal stranger(String groupId, String memberId) {
         return new Refusal(
                 Reason.UNKNOWN_MEMBER_ID,
-                "Group " + groupId + " has no member '" + memberId
-                        + "': it left, was removed after a timeout, or never joined.");
+                "Member '" + memberId + "' is not a member of group " + groupId
+                        + ". It left, timed out or never joined.");
     }
 
     /** A group without a name, refused. */
     public static Optional<Refusal> ofEmptyId(String groupId) {
         return groupId.isEmpty()
-                ? Optional.of(new Refusal(Reason.INVALID_GROUP_ID, "A group id must not be empty."))
+                ? Optional.of(new Refusal(Reason.INVALID_GROUP_ID, "GroupId can't be empty."))
                 : Optional.empty();
     }
 

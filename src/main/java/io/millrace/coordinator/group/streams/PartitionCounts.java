@@ -72,9 +72,8 @@ final class PartitionCounts {
                 .filter(topic -> !decided.containsKey(topic))
                 .sorted()
                 .findFirst()
-                .map(
-                        topic -> "The topology does not say how many partitions " + topic
-                                + " is to have: no part writes it that reads anything else, or the parts wait for each other in a loop.");
+                .map(topic -> "Cannot determine the number of partitions of repartition topic " + topic
+                        + ". No subtopology with a source topic writes to it, or the subtopologies form a cycle.");
     }
 
     private OptionalInt widestKnown(Subtopology part) {
@@ -125,7 +124,7 @@ final class PartitionCounts {
                 return Optional.of(misfit(fixed, sources.getAsInt()));
             }
             return Optional.of("Following topics do not have the same number of partitions: [" + telling
-                    + "], but the application reads them together: give them the same.");
+                    + "]. The application requires them to be co-partitioned.");
         }
         int count = telling.isEmpty()
                 ? own.values().stream().mapToInt(Integer::intValue).max().orElse(0)

@@ -33,9 +33,9 @@ final class StreamsAdmission {
         if (holder.isPresent() && !holder.get().memberId().equals(memberId)) {
             return Outcome.refused(
                     Reason.FENCED_INSTANCE_ID,
-                    "Instance " + instanceId.get() + " of group " + group.groupId() + " is member "
-                            + holder.get().memberId() + " now, not " + memberId
-                            + ": two instances have the same group.instance.id, or one was restarted.");
+                    "Static member " + instanceId.get() + " of group " + group.groupId() + " now has member ID "
+                            + holder.get().memberId() + ", not " + memberId
+                            + ". Two instances use the same group.instance.id, or the instance was restarted.");
         }
         return holder.map(Outcome::done)
                 .orElseGet(() -> new Outcome.Refused<>(GroupRefusals.stranger(group.groupId(), memberId)));
@@ -58,8 +58,8 @@ final class StreamsAdmission {
                 ? Outcome.done(member)
                 : Outcome.refused(
                         Reason.FENCED_MEMBER_EPOCH,
-                        "Member " + member.memberId() + " is in epoch " + epoch + ", not " + received
-                                + ": give up all tasks and join again.");
+                        "Member " + member.memberId() + " sent epoch " + received + ", but its current epoch is "
+                                + epoch + ". The member must abandon all its tasks and rejoin.");
     }
 
     static Optional<Refusal> refusalOf(StreamsGroup group, OffsetCommit commit) {
@@ -77,8 +77,7 @@ final class StreamsAdmission {
         if (!commit.supportsMemberEpochs() && commit.transaction().isEmpty()) {
             return Optional.of(new Refusal(
                     Reason.UNSUPPORTED_VERSION,
-                    "Members of streams group " + group.groupId()
-                            + " commit with version 9 or later of OffsetCommit."));
+                    "Members of streams group " + group.groupId() + " must use OffsetCommit version 9 or later."));
         }
         return commit.generationId() > member.get().progress().memberEpoch()
                 ? Optional.of(stale(member.get(), commit.generationId()))
@@ -120,8 +119,8 @@ final class StreamsAdmission {
     private static Refusal stale(StreamsMember member, int epoch) {
         return new Refusal(
                 Reason.STALE_MEMBER_EPOCH,
-                "Member " + member.memberId() + " is in epoch "
-                        + member.progress().memberEpoch() + ", not " + epoch + ": heartbeat and try again.");
+                "Member " + member.memberId() + " sent epoch " + epoch + ", but its current epoch is "
+                        + member.progress().memberEpoch() + ". Retry after the next heartbeat.");
     }
 
     /** Refuses tasks that a topology does not have. */
@@ -132,6 +131,7 @@ final class StreamsAdmission {
                         .flatMap(Collection::stream)
                         .filter(task -> !plan.tasks().has(task))
                         .findFirst()
-                        .map(task -> new Refusal(Reason.INVALID_REQUEST, "The application has no task " + task + ".")));
+                        .map(task -> new Refusal(
+                                Reason.INVALID_REQUEST, "Task " + task + " does not exist in the topology.")));
     }
 }

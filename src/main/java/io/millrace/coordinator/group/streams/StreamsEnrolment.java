@@ -45,9 +45,9 @@ final class StreamsEnrolment {
                 ? Outcome.done(holder)
                 : Outcome.refused(
                         Reason.UNRELEASED_INSTANCE_ID,
-                        "Instance " + heartbeat.instanceId().orElse("") + " of group " + group.groupId()
-                                + " is still member " + holder.get().memberId()
-                                + ": stop that one, or wait for its session to end.");
+                        "Instance ID " + heartbeat.instanceId().orElse("") + " of group " + group.groupId()
+                                + " is still in use by member " + holder.get().memberId()
+                                + ". Stop that member, or wait for its session to expire.");
     }
 
     /** Writes down what a member says, and returns why tasks have to be handed out anew; empty when they need not be. */
@@ -73,7 +73,7 @@ final class StreamsEnrolment {
             return Optional.of(RebalanceCause.wish("member " + memberId + " joined"));
         }
         return before.spec().changesAssignment(spec)
-                ? Optional.of(RebalanceCause.wish("member " + memberId + " changed what it is"))
+                ? Optional.of(RebalanceCause.wish("member " + memberId + " changed its metadata"))
                 : Optional.empty();
     }
 

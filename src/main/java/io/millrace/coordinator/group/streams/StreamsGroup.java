@@ -241,7 +241,7 @@ public final class StreamsGroup implements Group {
                 ? Optional.empty()
                 : Optional.of(new Refusal(
                         Reason.NON_EMPTY_GROUP,
-                        "Group " + groupId + " has members: stop the application to delete it."));
+                        "Group " + groupId + " is not empty. Stop the application before deleting the group."));
     }
 
     @Override

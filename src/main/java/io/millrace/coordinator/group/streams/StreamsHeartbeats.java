@@ -85,13 +85,14 @@ public final class StreamsHeartbeats {
                     : Outcome.refused(
                             Reason.INVALID_REQUEST,
                             "Topology updates are not supported yet. Group " + group.groupId()
-                                    + " runs another topology: stop all of its instances before you start the changed application."
-                                    + " One with a group.instance.id is gone only when its session has ended.");
+                                    + " is running a different topology. Stop all of its instances before starting the changed"
+                                    + " application. A static member (group.instance.id) leaves only when its session expires.");
         }
         return stored.map(Outcome::done)
                 .orElseGet(() -> Outcome.refused(
                         Reason.FENCED_MEMBER_EPOCH,
-                        "The topology of group " + group.groupId() + " is not known any more: join again."));
+                        "The coordinator no longer has the topology of group " + group.groupId()
+                                + ". The member must rejoin the group."));
     }
 
     private StreamsGroupHeartbeat.Reply proceed(
@@ -116,7 +117,7 @@ public final class StreamsHeartbeats {
         boolean hadEndpoint = known.flatMap(member -> member.spec().endpoint()).isPresent();
         enrolment.enrol(group, known, heartbeat, turn).ifPresent(causes::add);
         if (otherTopology) {
-            causes.add(RebalanceCause.wish("the application has a new topology"));
+            causes.add(RebalanceCause.wish("the topology changed"));
         }
         group.moment().note(heartbeat.memberId(), heartbeat.progress(), topology);
         changeEpoch(group, topology, plan, rules, causes, turn);
@@ -170,10 +171,12 @@ public final class StreamsHeartbeats {
         if (hash != latest.metadataHash() || ready != latest.readyTopologyEpoch()) {
             boolean complete = latest.readyTopologyEpoch() == StreamsGroup.NO_TOPOLOGY && plan.isReady();
             causes.add(RebalanceCause.wish(
-                    complete ? "all topics of the application are there" : "topics of the application have changed"));
+                    complete
+                            ? "all topics of the topology are available"
+                            : "the metadata of the topology's topics changed"));
         }
         if (!rules.assignmentConfigs().equals(latest.configs())) {
-            causes.add(RebalanceCause.wish("settings of the group have changed"));
+            causes.add(RebalanceCause.wish("the group config changed"));
         }
         if (!causes.isEmpty()) {
             if (latest.epoch() == 0) {

@@ -36,7 +36,7 @@ public final class StreamsSessions {
 
     public void onSessionOver(StreamsGroup group, String memberId, Turn<GroupEvent> turn) {
         int timeoutMs = settings.of(group.groupId()).sessionTimeoutMs();
-        remove(group, memberId, "was not heard of for " + timeoutMs + " ms", turn);
+        remove(group, memberId, "sent no heartbeat for " + timeoutMs + " ms", turn);
     }
 
     /** A member that does not give up what it was told to, within its rebalance timeout, is out. */
@@ -44,7 +44,7 @@ public final class StreamsSessions {
         if (group.member(memberId)
                 .filter(member -> member.progress().phase() == MemberPhase.UNREVOKED_PARTITIONS)
                 .isPresent()) {
-            remove(group, memberId, "did not give up tasks in time", turn);
+            remove(group, memberId, "did not revoke its tasks within the rebalance timeout", turn);
         }
     }
 

@@ -90,14 +90,14 @@ final class StreamsTargets {
     private static String why(TaskId task, @Nullable TaskRunner holder, TaskRunner taker, Map<String, Tasks> targets) {
         String there =
                 taker.current().standby().contains(task) || taker.states().containsKey(task)
-                        ? ", and has a copy of its state"
+                        ? " and has local state for the task"
                         : "";
         if (holder == null) {
-            return "nobody ran it: its new member had room" + there;
+            return "the task was unassigned; the new owner had spare capacity" + there;
         }
         int had = holder.current().active().size();
         int has = targets.getOrDefault(holder.memberId(), Tasks.NONE).active().size();
-        return "its member had " + had + " active tasks and is to have " + has
-                + ", as many as others: its new one had room" + there;
+        return "the previous owner went from " + had + " to " + has
+                + " active tasks to balance the load; the new owner had spare capacity" + there;
     }
 }

@@ -43,7 +43,7 @@ public final class StreamsValidation {
         }
         if (heartbeat.memberEpoch() == MemberProgress.AWAY
                 && heartbeat.instanceId().isEmpty()) {
-            return "Only a static member can leave for now: InstanceId can't be null.";
+            return "InstanceId can't be null. Only a static member can leave temporarily.";
         }
         if (heartbeat.memberEpoch() != StreamsGroupHeartbeat.JOINS) {
             return heartbeat.topology().isPresent() ? "Topology can only be provided when (re-)joining." : "";
@@ -67,10 +67,12 @@ public final class StreamsValidation {
             if (!part.sourcePatterns().isEmpty()) {
                 return Optional.of(new Refusal(
                         Reason.INVALID_REQUEST,
-                        "Regular expressions for source topics are not supported yet: name the topics, or run the application with"
-                                + " group.protocol=classic."));
+                        "Regular expressions for source topics are not supported yet. List the topics by name, or run"
+                                + " the application with group.protocol=classic."));
             }
-            String wrong = !ids.add(part.id()) ? "Subtopology " + part.id() + " is there twice." : contradiction(part);
+            String wrong = !ids.add(part.id())
+                    ? "Subtopology " + part.id() + " is defined more than once."
+                    : contradiction(part);
             if (!wrong.isEmpty()) {
                 return Optional.of(new Refusal(Reason.STREAMS_INVALID_TOPOLOGY, wrong));
             }
@@ -91,7 +93,10 @@ public final class StreamsValidation {
             }
         }
         boolean known = part.copartitioned().stream().allMatch(places -> areIn(part, places));
-        return known ? "" : "Subtopology " + part.id() + " names topics to read together that it does not read.";
+        return known
+                ? ""
+                : "A copartition group of subtopology " + part.id()
+                        + " refers to a topic that is not one of its sources.";
     }
 
     private static boolean areIn(Subtopology part, Copartitioned places) {

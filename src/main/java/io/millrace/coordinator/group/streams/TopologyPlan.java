@@ -73,8 +73,8 @@ record TopologyPlan(StreamsTopology topology, TaskSpace tasks, Optional<Status> 
                         Hindrance.INCORRECTLY_PARTITIONED_TOPICS,
                         "Existing topic " + topic.name() + " has different number of partitions: expected "
                                 + topic.partitions() + ", found " + there.get()
-                                + ". The topics that the application reads have changed: reset it with"
-                                + " kafka-streams-application-reset.sh, or take another application.id.");
+                                + ". The source topics have changed. Reset the application with"
+                                + " kafka-streams-application-reset.sh, or use a different application.id.");
             }
         }
         SortedMap<String, TaskSpace.Part> parts = new TreeMap<>();

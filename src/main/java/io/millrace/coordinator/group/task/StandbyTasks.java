@@ -84,7 +84,7 @@ final class StandbyTasks {
                 best = process;
             }
         }
-        return Objects.requireNonNull(best, "more copies than processes").idlest();
+        return Objects.requireNonNull(best, "more task replicas than processes").idlest();
     }
 
     private int mostNews(TaskId task, List<Instance> taken) {

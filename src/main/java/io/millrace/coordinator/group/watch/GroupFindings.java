@@ -69,14 +69,14 @@ final class GroupFindings {
                 : lag > rules.maxLag() && !begins && !catchesUp ? Level.BAD : Level.BETWEEN;
         String worst = look.partitions().stream()
                 .max(Comparator.comparingLong(partition -> partition.lag().orElse(0L)))
-                .map(partition -> ", most in " + partition.partition())
+                .map(partition -> ", with the highest lag in " + partition.partition())
                 .orElse("");
         return new GroupFinding(
                 Kind.LAG,
                 level,
-                "Group " + look.groupId() + " is " + Amounts.count(lag, "record") + " and "
-                        + Amounts.duration(look.lagMs()) + " behind" + worst + " ("
-                        + Amounts.count(rules.maxLag(), "record") + " are allowed).");
+                "Group " + look.groupId() + " has a lag of " + Amounts.count(lag, "record") + " ("
+                        + Amounts.duration(look.lagMs()) + ")" + worst + ". The threshold is "
+                        + Amounts.count(rules.maxLag(), "record") + ".");
     }
 
     /** A group that nobody is in misses its owners only while records wait for them. */
@@ -93,8 +93,8 @@ final class GroupFindings {
                 Kind.NO_OWNER,
                 ownerless.isEmpty() ? Level.GOOD : Level.BAD,
                 ownerless.isEmpty()
-                        ? "Every partition of group " + look.groupId() + " has an owner."
-                        : "Nobody in group " + look.groupId() + " consumes " + named + more + ".");
+                        ? "Every partition of group " + look.groupId() + " is assigned to a member."
+                        : "No member of group " + look.groupId() + " is assigned " + named + more + ".");
     }
 
     private GroupFinding losses(GroupLag look, long nowMs) {
@@ -122,7 +122,7 @@ final class GroupFindings {
             return new GroupFinding(
                     Kind.DATA_LOSS,
                     Level.GOOD,
-                    "Group " + groupId + " consumes what it wants before retention takes it.");
+                    "Group " + groupId + " is consuming records before retention deletes them.");
         }
         PartitionLag partition = worst.get().partition();
         long untilMs = worst.get().untilMs();
@@ -130,11 +130,11 @@ final class GroupFindings {
                 ? Level.BAD
                 : untilMs > rules.lossWarningMs() * GOOD_LOSS ? Level.GOOD : Level.BETWEEN;
         String message = partition.lost() > 0
-                ? "Group " + groupId + " has lost " + Amounts.count(partition.lost(), "record") + " of "
-                        + partition.partition() + ": they were deleted before they were consumed."
-                : "Group " + groupId + " will lose data of " + partition.partition() + " in "
+                ? "Group " + groupId + " has lost " + Amounts.count(partition.lost(), "record") + " from "
+                        + partition.partition() + ". The data was deleted before the group consumed it."
+                : "Group " + groupId + " will lose data from " + partition.partition() + " in "
                         + Amounts.duration(Math.max(MINUTE_MS, untilMs))
-                        + ": retention takes it before it is consumed.";
+                        + ". Retention will delete records that the group has not consumed.";
         return new GroupFinding(Kind.DATA_LOSS, level, message);
     }
 
@@ -152,10 +152,10 @@ final class GroupFindings {
         return new GroupFinding(
                 Kind.STANDSTILL,
                 Level.BAD,
-                "Nobody in group " + look.groupId() + " consumes: all wait for "
+                "Group " + look.groupId() + " is not consuming. Its rebalance is waiting for "
                         + first.client().clientId() + " at "
                         + first.client().clientHost().replaceFirst("^/", "") + more
-                        + " to join again. Restart it.");
+                        + " to rejoin. Restart that consumer.");
     }
 
     private GroupFinding rebalances(GroupLag look, long nowMs) {
@@ -168,10 +168,9 @@ final class GroupFindings {
                 Kind.REBALANCES,
                 count > rules.maxRebalancesPerHour() ? Level.BAD : Level.GOOD,
                 count == 0
-                        ? "Group " + look.groupId() + " has lost no member in the last hour."
-                        : "Group " + look.groupId() + " had to rebalance " + count
-                                + " times in the last hour without being"
-                                + " asked to (" + rules.maxRebalancesPerHour() + " is allowed), the last time because "
-                                + troubles.get(count - 1) + ".");
+                        ? "Group " + look.groupId() + " had no member failures in the last hour."
+                        : "Group " + look.groupId() + " rebalanced " + count
+                                + " times in the last hour because of member failures (the threshold is "
+                                + rules.maxRebalancesPerHour() + "). Last cause: " + troubles.get(count - 1) + ".");
     }
 }

@@ -46,7 +46,8 @@ final class PoisonSigns {
         boolean outage =
                 stuck.size() > 1 && 2 * stuck.size() >= look.partitions().size();
         return stuck.isEmpty() || outage
-                ? new GroupFinding(Kind.POISON, Level.GOOD, "Group " + look.groupId() + " gets on in every partition.")
+                ? new GroupFinding(
+                        Kind.POISON, Level.GOOD, "No poison message detected for group " + look.groupId() + ".")
                 : new GroupFinding(Kind.POISON, Level.BAD, message(look.groupId(), stuck.get(0)));
     }
 
@@ -63,8 +64,9 @@ final class PoisonSigns {
     private String message(String groupId, PartitionLag partition) {
         TopicPartition place = partition.partition();
         long offset = partition.committed().orElse(0L);
-        return "Group " + groupId + " has lost " + OWNERS + " consumers or more at offset " + offset + " of " + place
-                + ": a record from there on may end them. Look at it, and give it up with: millrace group dead-letter "
-                + groupId + " " + place.topic() + ":" + place.partition() + " " + offset;
+        return "At least " + OWNERS + " consumers of group " + groupId + " have failed at offset " + offset + " of "
+                + place + ". The record at this offset or a later one may be a poison message. Inspect it, and send it"
+                + " to the DLQ with: millrace group dead-letter " + groupId + " " + place.topic() + ":"
+                + place.partition() + " " + offset;
     }
 }

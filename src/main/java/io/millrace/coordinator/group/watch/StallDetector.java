@@ -44,7 +44,7 @@ final class StallDetector {
                 Kind.STANDSTILL,
                 lag > 0 ? Level.BAD : Level.BETWEEN,
                 "Group " + look.groupId() + " is stalled: its lag is " + Amounts.count(lag, "record")
-                        + " and its committed offsets have not moved for " + Amounts.duration(nowMs - stalledSinceMs)
-                        + " (group.alert.stalled.ms). Check the logs of its consumers, and restart them if they hang.");
+                        + " and its committed offsets have not advanced for " + Amounts.duration(nowMs - stalledSinceMs)
+                        + " (group.alert.stalled.ms). Check the logs of its consumers, and restart them if they are hung.");
     }
 }

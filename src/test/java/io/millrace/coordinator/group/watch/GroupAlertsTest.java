@@ -89,7 +89,7 @@ class GroupAlertsTest {
         nowMs += STEP_MS;
         assertThat(round(List.of(Looks.waiting(nowMs)), nowMs).raised())
                 .singleElement()
-                .satisfies(alert -> assertThat(alert.message()).contains("all wait for slow at 127.0.0.1"));
+                .satisfies(alert -> assertThat(alert.message()).contains("waiting for slow at 127.0.0.1"));
     }
 
     /** One consumer after the other takes the partition, and is gone at the next look. */
@@ -129,7 +129,7 @@ class GroupAlertsTest {
         assertThat(look(0, true, 1).raised()).isEmpty();
         assertThat(look(0, true, 2).raised()).singleElement().satisfies(alert -> {
             assertThat(alert.kind()).isEqualTo(Kind.REBALANCES);
-            assertThat(alert.message()).contains("2 times").endsWith("because m-2 was lost.");
+            assertThat(alert.message()).contains("2 times").endsWith("Last cause: m-2 was lost.");
         });
     }
 
