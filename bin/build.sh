@@ -9,19 +9,19 @@ home_of() {
 }
 
 build() {
-  command -v mvn >/dev/null || fail "the jar must be built and there is no Maven (mvn) on the PATH." \
+  command -v mvn >/dev/null || fail "cannot build the jar: Maven (mvn) was not found on the PATH." \
     "Install it, for example with: apt-get install maven"
-  local javac jdk='' # That of JAVA_HOME or the PATH first: who builds has chosen it.
+  local javac jdk='' # Prefer the JDK that the user selected with JAVA_HOME or the PATH.
   for javac in "${JAVA_HOME:+$JAVA_HOME/bin/javac}" "$(command -v javac || true)" "$(home_of "$java")/bin/javac"; do
     if [ -z "$jdk" ] && [ -x "$javac" ]; then
       jdk=$(home_of "$javac")
     fi
   done
-  [ -n "$jdk" ] || fail "the jar must be built and $java belongs to no JDK." \
+  [ -n "$jdk" ] || fail "cannot build the jar: $java is not part of a JDK." \
     "Install one, for example with: apt-get install openjdk-17-jdk-headless"
-  echo "millrace: building target/millrace.jar (the first time takes a minute) ..." >&2
+  echo "millrace: building target/millrace.jar (the first build takes about a minute) ..." >&2
   (cd "$home" && JAVA_HOME=$jdk mvn -q -B -ntp -Dmaven.test.skip=true -Dquick package) >&2 ||
-    fail "the build failed; what Maven said is above."
+    fail "the build failed. See the Maven output above."
   touch "$jar"
 }
 

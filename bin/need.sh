@@ -1,11 +1,11 @@
-# Sourced by the other scripts: makes sure that a program is there, as root by installing it.
+# Sourced by the other scripts: checks that a program is available, and installs it when run as root.
 
 need() { # program, Debian package
   command -v "$1" >/dev/null && return
   local self; self=$(basename "$0")
   if [ "$(id -u)" = 0 ] && command -v apt-get >/dev/null; then
     echo "$self: installing $2 ..." >&2
-    # Another installation may be under way on a new machine: it is waited for.
+    # On a new machine, another installation may be in progress. Wait for its lock.
     local wait=(-o DPkg::Lock::Timeout=300)
     { apt-get -qq "${wait[@]}" update && DEBIAN_FRONTEND=noninteractive apt-get -qq "${wait[@]}" install -y "$2"; } \
       >/dev/null && return

@@ -1,6 +1,6 @@
-# Sourced by the scripts that run suites of clients: nodes of the jar that end with the script, and take their data with them.
+# Sourced by the client test scripts: starts brokers that are stopped, and whose data is deleted, when the script exits.
 
-pids=() # ended with the script
+pids=() # killed on exit
 data=
 stop_all() {
   kill "${pids[@]}" 2>/dev/null || true
@@ -9,8 +9,8 @@ stop_all() {
 }
 trap stop_all EXIT
 
-# Starts nodes and waits until they are ready. Node n listens on the port n above the first, and keeps its log in $data/node-n.log.
-start_nodes() { # script's name, number of nodes, port below the first, settings of all nodes
+# Starts brokers and waits until they are ready. Broker n listens on the base port plus n, and logs to $data/node-n.log.
+start_nodes() { # script name, number of brokers, base port, configs for all brokers
   local self=$1 count=$2 below=$3 node settings
   shift 3
   [ -f target/millrace.jar ] || mvn -q -B -ntp -Dquick -DskipTests package
@@ -26,6 +26,6 @@ start_nodes() { # script's name, number of nodes, port below the first, settings
   done
   for node in $(seq "$count"); do
     timeout 300 grep -q -m1 ' ready in ' <(tail --pid="${pids[node - 1]}" -f -n +1 "$data/node-$node.log") \
-      || { cat "$data/node-$node.log" >&2; echo "$self: node $node did not get ready" >&2; exit 1; }
+      || { cat "$data/node-$node.log" >&2; echo "$self: broker $node did not become ready" >&2; exit 1; }
   done
 }

@@ -1,4 +1,5 @@
-# Alert rules for Prometheus, which scrapes the nodes as job "millrace". Every figure they name is served at /metrics; a test sees to that.
+# Prometheus alerting rules for brokers that are scraped as the job "millrace". A test checks that /metrics exports every metric used here.
+# A rule has the same severity as the corresponding built-in alert. See docs/monitoring.md for what to do about each alert.
 groups:
   - name: millrace
     rules:
@@ -7,129 +8,129 @@ groups:
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: Node {{ $labels.instance }} does not answer at /metrics.
+          summary: Broker {{ $labels.instance }} is down, or its /metrics endpoint cannot be scraped.
       - alert: NoQuorum
         expr: min by (instance) (millrace_quorum) == 0
         for: 15s
         labels: {severity: critical}
         annotations:
-          summary: "No quorum: writes are rejected. Node {{ $labels.instance }} reaches no majority of the nodes."
+          summary: "No quorum: writes are rejected. Broker {{ $labels.instance }} cannot reach a majority of the brokers."
       - alert: PartitionsWithoutLeader
         expr: sum(kafka_controller_kafkacontroller_offlinepartitionscount) > 0
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: Some partitions have no leader, so nobody can write or read them.
+          summary: Some partitions are offline. They have no leader and cannot be read or written.
       - alert: NotOneController
         expr: sum(kafka_controller_kafkacontroller_activecontrollercount) != 1
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: There is not exactly one controller.
+          summary: The number of active controllers is not 1.
       - alert: TooFewInSync
         expr: sum(kafka_server_replicamanager_underminisrpartitioncount) > 0
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: Some partitions have too few replicas in sync, so acks=all is refused.
+          summary: Some partitions are below min.insync.replicas and reject acks=all writes.
       - alert: UnderReplicated
         expr: sum(kafka_server_replicamanager_underreplicatedpartitions) > 0
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: Some replicas have not been in sync for five minutes.
+          summary: Some partitions have been under-replicated for 5 minutes.
       - alert: ReplicasNotServed
         expr: sum(kafka_server_replicamanager_offlinereplicacount) > 0
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: Some replicas are not served; the log of their node says why.
+          summary: Some replicas are offline. See the log of their broker for the cause.
       - alert: BrokersFenced
         expr: sum(kafka_controller_kafkacontroller_fencedbrokercount) > 0
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: Some brokers are registered and away.
+          summary: Some registered brokers are fenced.
       - alert: ProducersFail
         expr: sum(rate(kafka_server_brokertopicmetrics_failedproducerequests_total[5m])) > 0
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: Appends of clients fail.
+          summary: Produce requests are failing.
       - alert: DiskRefusesProducers
         expr: max by (instance, directory) (millrace_disk_producers_slowed) > 1
         for: 0m
         labels: {severity: critical}
         annotations:
-          summary: Less than disk.min.free.bytes is left in {{ $labels.directory }} of {{ $labels.instance }}, and producers are refused.
+          summary: Free space in {{ $labels.directory }} on {{ $labels.instance }} is below disk.min.free.bytes. Produce requests are rejected.
       - alert: DiskSlowsProducers
         expr: max by (instance, directory) (millrace_disk_producers_slowed) == 1
         for: 1m
         labels: {severity: warning}
         annotations:
-          summary: Little is left in {{ $labels.directory }} of {{ $labels.instance }}, and producers are slowed down.
+          summary: Free space in {{ $labels.directory }} on {{ $labels.instance }} is below twice disk.min.free.bytes. Producers are throttled.
       - alert: GroupIsBehind
         expr: sum by (consumergroup) (kafka_consumergroup_lag_sum) > 10000
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: Group {{ $labels.consumergroup }} is more than 10,000 records behind.
+          summary: The lag of consumer group {{ $labels.consumergroup }} exceeds 10,000 records.
       - alert: GroupIsLate
         expr: max by (consumergroup) (kafka_consumergroup_lag_seconds_max) > 3600
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: Group {{ $labels.consumergroup }} has records that are older than an hour and not consumed.
+          summary: Consumer group {{ $labels.consumergroup }} has unconsumed records that are more than an hour old.
       - alert: GroupIsStalled
         expr: sum(millrace_group_alerts{kind="standstill"}) > 0
         labels: {severity: warning}
         annotations:
-          summary: A group has members and lag, but its committed offsets do not move; /admin/alerts names it.
+          summary: A consumer group is stalled. It has members and lag, but its committed offsets are not advancing. See /admin/alerts for the group.
       - alert: GroupLosesRecords
         expr: sum(millrace_group_alerts{kind="data-loss"}) > 0
-        labels: {severity: critical}
+        labels: {severity: warning}
         annotations:
-          summary: Retention takes, or is about to take, records that a group has not consumed; /admin/alerts names it.
+          summary: Retention has deleted, or is about to delete, records that a group has not consumed. See /admin/alerts for the group.
       - alert: GroupLosesMembers
         expr: sum(millrace_group_alerts{kind="rebalances"}) > 0
         labels: {severity: warning}
         annotations:
-          summary: Members of a group are lost or too slow again and again; /admin/alerts names the group and the reason.
+          summary: A consumer group is rebalancing repeatedly because members fail or time out. See /admin/alerts for the group and the cause.
       - alert: DeadLettersWait
         expr: sum(millrace_group_alerts{kind="dead-letters"}) > 0
         for: 1m
         labels: {severity: warning}
         annotations:
-          summary: Records that a group gives up wait, because their dead letters cannot be written; /admin/alerts says why.
+          summary: Failed records cannot be written to a DLQ topic. See /admin/alerts for the cause.
       - alert: GroupGivesUpTooMuch
         expr: sum(millrace_group_alerts{kind="dead-letter-flood"}) > 0
-        labels: {severity: critical}
+        labels: {severity: warning}
         annotations:
-          summary: A group gives up so many records that something its consumers need must be down; /admin/alerts names it.
+          summary: A share group has exceeded share.deadletter.max.per.minute, so a downstream dependency may be down. See /admin/alerts for the group.
       - alert: PoisonMessage
         expr: sum(millrace_group_alerts{kind="poison"}) > 0
         labels: {severity: warning}
         annotations:
-          summary: A partition loses one consumer after the other at the same record; /admin/alerts names it.
+          summary: Consecutive consumers of a partition have failed at the same offset. See /admin/alerts for the record.
       - alert: ObjectStoreIsAway
         expr: max by (instance) (millrace_remote_store_away_seconds) > 300
-        labels: {severity: warning}
+        labels: {severity: critical}
         annotations:
-          summary: Node {{ $labels.instance }} cannot use the object store, so its disks fill up and old records cannot be read; /admin/alerts says why.
+          summary: Broker {{ $labels.instance }} cannot use remote storage. Local disks are filling up, and remote records cannot be read. See /admin/alerts for the cause.
       - alert: HeapNearlyFull
         expr: millrace_heap_live_bytes > 0.8 * millrace_heap_capacity_bytes
         for: 2m
         labels: {severity: warning}
         annotations:
-          summary: Broker {{ $labels.instance }} is running out of heap. millrace_heap_used_bytes shows what fills it. Delete what is unused, or raise MILLRACE_HEAP.
+          summary: Broker {{ $labels.instance }} is running out of heap. See millrace_heap_used_bytes for the largest use. Delete unused resources, or raise MILLRACE_HEAP.
       - alert: HeapLimitReached
         expr: increase(millrace_heap_rejections_total[5m]) > 0
         labels: {severity: warning}
         annotations:
-          summary: Broker {{ $labels.instance }} rejects requests at heap.{{ $labels.use }}.max.bytes. Delete what is unused, raise the limit, or raise MILLRACE_HEAP.
+          summary: Broker {{ $labels.instance }} is rejecting requests at heap.{{ $labels.use }}.max.bytes. Delete unused resources, raise the limit, or raise MILLRACE_HEAP.
       - alert: NodeIsNotWell
         expr: min by (instance, check) (millrace_health) < 1
         for: 2m
         labels: {severity: critical}
         annotations:
-          summary: Node {{ $labels.instance }} reports a problem with its {{ $labels.check }}, see /health/ready.
+          summary: Broker {{ $labels.instance }} is failing the {{ $labels.check }} health check. See /health/ready for the reason.

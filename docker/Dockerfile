@@ -1,4 +1,4 @@
-# One Millrace node. Build from the root of the source tree:
+# A Millrace broker. Build from the root of the source tree:
 #   docker build -f docker/Dockerfile -t millrace .
 FROM maven:3.9-eclipse-temurin-17 AS build
 WORKDIR /build
@@ -16,7 +16,7 @@ COPY bin/millrace bin/share-classes docker/healthcheck /opt/millrace/bin/
 RUN ln -s lib/millrace.jar /opt/millrace/millrace.jar
 USER millrace
 WORKDIR /var/lib/millrace
-# Clients are told the address of the container that they reached. Behind a mapped port they need another one: set
+# By default, the broker advertises the container address that the client connected to. With a mapped port, set
 # MILLRACE_ADVERTISED_LISTENERS, as compose.yaml does.
 ENV MILLRACE_LISTENERS=PLAINTEXT://0.0.0.0:9092 \
     MILLRACE_LOG_DIRS=/var/lib/millrace \

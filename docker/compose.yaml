@@ -1,7 +1,7 @@
-# One node: docker compose -f docker/compose.yaml up
+# A single broker: docker compose -f docker/compose.yaml up
 #
-# Clients on this machine use 127.0.0.1:9092, other containers of this network millrace:9093. For clients on other
-# machines, say under which name they reach this one: MILLRACE_HOST=broker.example.org docker compose ... up
+# Clients on this host connect to 127.0.0.1:9092, and other containers in this network to millrace:9093. For remote
+# clients, set the host name to advertise: MILLRACE_HOST=broker.example.org docker compose ... up
 services:
   millrace:
     build:
@@ -9,13 +9,13 @@ services:
       dockerfile: docker/Dockerfile
     image: millrace
     environment:
-      # A mapped port hides from the node which address a client used, so it must be told.
+      # With a mapped port, the broker cannot see which address a client used, so it must be advertised explicitly.
       MILLRACE_LISTENERS: PLAINTEXT://0.0.0.0:9092,CONTAINERS://0.0.0.0:9093
       MILLRACE_ADVERTISED_LISTENERS: PLAINTEXT://${MILLRACE_HOST:-127.0.0.1}:9092
       MILLRACE_HTTP_HOST: 0.0.0.0
     ports:
       - "9092:9092"
-      - "127.0.0.1:8080:8080" # Whoever reaches HTTP may change everything, so only this machine does.
+      - "127.0.0.1:8080:8080" # HTTP is unauthenticated, so it is published only on localhost.
     volumes:
       - data:/var/lib/millrace
     stop_grace_period: 30s

@@ -1,4 +1,4 @@
-<!-- What millrace-VERSION.tar.gz holds. -->
+<!-- The contents of millrace-VERSION.tar.gz. -->
 <assembly xmlns="http://maven.apache.org/ASSEMBLY/2.2.0"
           xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
           xsi:schemaLocation="http://maven.apache.org/ASSEMBLY/2.2.0 http://maven.apache.org/xsd/assembly-2.2.0.xsd">
@@ -13,7 +13,7 @@
       <outputDirectory>lib</outputDirectory>
       <fileMode>0644</fileMode>
     </file>
-    <!-- People write passwords into it. -->
+    <!-- Users may add passwords to this file. -->
     <file>
       <source>conf/millrace.properties</source>
       <outputDirectory>conf</outputDirectory>

@@ -1,4 +1,4 @@
-<!-- What millrace-junit.jar holds: the classes that tests call, which need only the JDK and JUnit, and the node, packed. -->
+<!-- The contents of millrace-junit.jar: the test API, which needs only the JDK and JUnit, and the embedded broker jar. -->
 <assembly xmlns="http://maven.apache.org/ASSEMBLY/2.2.0"
           xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
           xsi:schemaLocation="http://maven.apache.org/ASSEMBLY/2.2.0 http://maven.apache.org/xsd/assembly-2.2.0.xsd">

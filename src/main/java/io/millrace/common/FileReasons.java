@@ -19,13 +19,13 @@ public final class FileReasons {
             return failure.getClass().getSimpleName();
         }
         if (failure instanceof AccessDeniedException) {
-            return "no permission for " + message;
+            return "permission denied for " + message;
         }
         if (failure instanceof NoSuchFileException) {
-            return "there is no file " + message;
+            return message + " does not exist";
         }
         if (failure instanceof FileAlreadyExistsException || failure instanceof NotDirectoryException) {
-            return message + " is a file where a directory is needed";
+            return message + " is not a directory";
         }
         return Quoted.inside(message);
     }
@@ -42,7 +42,7 @@ public final class FileReasons {
 
     /** What the operator should do about a failed write, as a clause without a full stop. */
     public static String remedy(Throwable failure) {
-        return isOutOfDescriptors(failure) ? RAISE_FILE_LIMIT : "free space or repair the disk";
+        return isOutOfDescriptors(failure) ? RAISE_FILE_LIMIT : "free up disk space or repair the disk";
     }
 
     /** The same for a failed read. */

@@ -25,14 +25,14 @@ public final class ListenException extends RuntimeException {
     private static String advice(Throwable cause) {
         String reason = SocketReasons.of(cause);
         if (reason.contains("assign")) {
-            return "This machine has no such address; choose one of its own, or every interface with an empty host: ";
+            return "The address is not assigned to this host. Use a local address, or an empty host for all" + " interfaces: ";
         }
         if (reason.contains("denied")) {
-            return "Ports below 1024 need special rights; choose another address: ";
+            return "Ports below 1024 require elevated privileges. Choose another address: ";
         }
         if (cause instanceof UnknownHostException || reason.contains("resolve")) {
-            return "No address is known for that name; choose one of this machine: ";
+            return "The host name cannot be resolved. Use a name or address of this host: ";
         }
-        return "Stop what uses the port, or choose another address: ";
+        return "Stop the process that uses the port, or choose another address: ";
     }
 }

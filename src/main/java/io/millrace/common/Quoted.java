@@ -19,6 +19,6 @@ public final class Quoted {
     }
 
     private static String words(@Nullable String said) {
-        return said == null || said.isBlank() ? "no reason is given" : said.strip();
+        return said == null || said.isBlank() ? "no reason given" : said.strip();
     }
 }

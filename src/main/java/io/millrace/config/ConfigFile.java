@@ -11,10 +11,10 @@ public final class ConfigFile {
     private static final int WIDTH = 100;
 
     private static final String HEADER = """
-            # Millrace: every key with its default. Remove the # in front of a key to change it.
+            # Millrace broker configuration. Every config is listed with its default. Uncomment a line to change it.
             #
-            # Strongest first: --set key=value, environment (MILLRACE_LOG_SEGMENT_BYTES for log.segment.bytes), this file.
-            # Keys marked "changeable at run time" can also be changed with Kafka's admin tools, for one node or for all.
+            # Precedence, highest first: --set key=value, environment variables (MILLRACE_LOG_SEGMENT_BYTES for log.segment.bytes), this file.
+            # Configs marked "dynamic" can also be changed at runtime with Kafka's admin tools, for one broker or for the whole cluster.
             """;
 
     private ConfigFile() {}
@@ -38,7 +38,7 @@ public final class ConfigFile {
             text.append(", ").append(key.rule().allowed());
         }
         if (key.isDynamic()) {
-            text.append(", changeable at run time");
+            text.append(", dynamic");
         }
         text.append(")\n#")
                 .append(key.name())

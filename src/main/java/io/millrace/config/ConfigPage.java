@@ -9,30 +9,30 @@ public final class ConfigPage {
     private static final String HEADER = """
             # Configuration
 
-            No configuration is needed. Keys have Kafka's names and meanings wherever Kafka has the key.
-            [conf/millrace.properties](../conf/millrace.properties) has them all with their defaults, ready to be changed.
+            Millrace runs without any configuration. Configs that also exist in Kafka have the same name and meaning.
+            [conf/millrace.properties](../conf/millrace.properties) lists every broker config with its default.
 
-            ## Where settings come from
+            ## Configuration sources
 
-            From weakest to strongest:
+            Each source overrides the ones before it:
 
-            1. the default,
-            2. the file given by `--config`; `millrace start` takes `conf/millrace.properties` unless another is named,
-            3. an environment variable, such as `MILLRACE_LOG_SEGMENT_BYTES` for `log.segment.bytes`,
-            4. `--dev`, which sets `auto.create.topics.enable=true`,
-            5. `--set log.segment.bytes=104857600`; `--data DIR` is short for `--set log.dirs=DIR`.
+            1. The default value.
+            2. The file given with `--config`. By default, `millrace start` uses `conf/millrace.properties`.
+            3. Environment variables, such as `MILLRACE_LOG_SEGMENT_BYTES` for `log.segment.bytes`.
+            4. `--dev`, which sets `auto.create.topics.enable=true`.
+            5. `--set` options, such as `--set log.segment.bytes=104857600`. `--data DIR` is short for `--set log.dirs=DIR`.
 
-            A key that does not exist is refused, with the nearest one that does. A variable whose name is close to a key's has no effect, and a warning says so.
+            An unknown config is rejected, and the error suggests the closest match. An environment variable that looks like a misspelled config is ignored with a warning.
 
-            Times and sizes may have units: `3d`, `1h30m`, `10MB`, `1 GiB`. A step from KB to MB is 1024. Over Kafka's protocol numbers alone are taken, as in Kafka.
+            Durations and sizes can have units: `3d`, `1h30m`, `10MB`, `1 GiB`. Size units are powers of 1024. Requests over the Kafka protocol accept only plain numbers, as in Kafka.
 
-            In the file a backslash is written twice: `log.dirs=C:\\\\data`, or `C:/data`. `--set` and variables take values as they are.
+            The file can be encoded in UTF-8 or UTF-16. Escape backslashes in it (`log.dirs=C:\\\\data`), or use forward slashes (`C:/data`). `--set` options and environment variables need no escaping.
 
-            The file may be in UTF-8 or UTF-16, and may be a Kafka broker's `server.properties`. `broker.id` and `log.dir` are read as in Kafka, addresses of controllers are left
-            out, and keys about what works otherwise here (threads, the controllers' quorum, ZooKeeper) have no effect, which one line of the log says
-            with the reasons. A setting without which the node would be less safe than was asked is refused.
+            You can use a Kafka broker's `server.properties`. `broker.id` and `log.dir` work as in Kafka, and controller listeners are ignored. Configs that do not apply to Millrace,
+            such as those for thread pools, the controller quorum and ZooKeeper, have no effect. The broker logs them at startup, with the reasons. If ignoring a config would weaken
+            security, the broker does not start.
 
-            Keys marked † can be changed while the node runs, for one node or for all, with `kafka-configs.sh` or any admin client.
+            Configs marked † are dynamic. You can change them at runtime, for one broker or for the whole cluster, with `kafka-configs.sh` or any admin client.
             """;
 
     private ConfigPage() {}
@@ -40,16 +40,16 @@ public final class ConfigPage {
     /** Renders the whole page from the tables of keys. */
     public static String render() {
         StringBuilder text = new StringBuilder(HEADER);
-        append(text, "Keys of a node", ConfigTable.BROKER, true);
-        append(text, "Keys of a topic", ConfigTable.TOPIC, false);
-        append(text, "Keys of a group", ConfigTable.GROUP, false);
+        append(text, "Broker configs", ConfigTable.BROKER, true);
+        append(text, "Topic configs", ConfigTable.TOPIC, false);
+        append(text, "Group configs", ConfigTable.GROUP, false);
         return text.toString();
     }
 
     private static void append(StringBuilder text, String title, ConfigTable table, boolean marksDynamic) {
         text.append("\n## ")
                 .append(title)
-                .append("\n\n| key | default | value | meaning |\n| --- | --- | --- | --- |\n");
+                .append("\n\n| Name | Default | Type and valid values | Description |\n| --- | --- | --- | --- |\n");
         for (ConfigKey key : table.keys()) {
             if (!key.hidden()) {
                 text.append("| `").append(key.name()).append('`');

@@ -51,7 +51,7 @@ public final class ConfigSources {
         try {
             values = PropertiesFile.read(path);
         } catch (NoSuchFileException missing) {
-            throw new ConfigException("There is no config file " + path.toAbsolutePath() + ".", missing);
+            throw new ConfigException("The config file " + path.toAbsolutePath() + " does not exist.", missing);
         } catch (IOException unreadable) {
             throw new ConfigException(
                     "Cannot read the config file " + path.toAbsolutePath() + ": " + FileReasons.of(unreadable) + ".",
@@ -132,7 +132,7 @@ public final class ConfigSources {
     public ConfigSources set(String assignment) throws ConfigException {
         int equals = assignment.indexOf('=');
         if (equals <= 0) {
-            throw new ConfigException("'" + assignment + "' is not of the form key=value (--set).");
+            throw new ConfigException("Invalid argument '" + assignment + "' for --set: expected key=value.");
         }
         return set(assignment.substring(0, equals), assignment.substring(equals + 1));
     }
@@ -193,7 +193,7 @@ public final class ConfigSources {
             assignments.put(secret, new Assignment(text, origin + ", as " + name));
         } catch (IOException missing) {
             unreadable.add(
-                    "Cannot read the file that " + name + " names: " + FileReasons.of(missing) + ". (" + origin + ")");
+                    "Cannot read the file specified by " + name + ": " + FileReasons.of(missing) + ". (" + origin + ")");
         }
         return true;
     }

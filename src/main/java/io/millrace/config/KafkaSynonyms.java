@@ -7,9 +7,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 
-/** Second names that Kafka has for keys that are here too. */
+/** Aliases of broker configs: Kafka's synonyms, and the former names of renamed Millrace configs. */
 public final class KafkaSynonyms {
-    private static final Map<String, String> MEANT = Map.of("broker.id", "node.id", "log.dir", "log.dirs");
+    private static final Map<String, String> MEANT = Map.of("broker.id", "node.id", "log.dir", "log.dirs", "log.format", "logging.format");
 
     private KafkaSynonyms() {}
 
@@ -31,7 +31,7 @@ public final class KafkaSynonyms {
 
     /** A synonym as a key to list, beside the value of the key that it stands for. */
     static ConfigKey listed(String synonym, ConfigKey meant) {
-        return ConfigKey.broker(synonym, meant.type(), "", ValueRule.any(), "Another name of " + meant.name() + ".")
+        return ConfigKey.broker(synonym, meant.type(), "", ValueRule.any(), "An alias for " + meant.name() + ".")
                 .unset();
     }
 }

@@ -21,7 +21,7 @@ public record Listener(String name, String host, int port) {
             Pattern.compile("([A-Za-z0-9_-]+)://(\\[[0-9a-fA-F:.%]+]|[^:/\\[\\]]*):([0-9]{1,5})");
 
     /** What the names of listeners are made of, as a sentence that goes on. */
-    static final String NAMES = "the name of a listener has letters, digits, _ and - alone.";
+    static final String NAMES = "a listener name may contain only letters, digits, _ and -.";
 
     static boolean isName(String text) {
         return text.matches("[A-Za-z0-9_-]+");
@@ -32,7 +32,7 @@ public record Listener(String name, String host, int port) {
         List<Listener> listeners = new ArrayList<>();
         for (Object text : texts) {
             listeners.add(
-                    parse((String) text).orElseThrow(() -> new IllegalArgumentException("not a listener: " + text)));
+                    parse((String) text).orElseThrow(() -> new IllegalArgumentException("invalid listener: " + text)));
         }
         return List.copyOf(listeners);
     }
@@ -63,14 +63,14 @@ public record Listener(String name, String host, int port) {
             }
             Listener listener = parsed.get();
             if (!names.add(listener.name())) {
-                return Optional.of("Invalid value for listeners: the name " + listener.name() + " is used twice.");
+                return Optional.of("Invalid value for listeners: the listener name " + listener.name() + " is used more than once.");
             }
             if (listener.port() != 0 && !addresses.add(listener.host() + ":" + listener.port())) {
-                return Optional.of("Invalid value for listeners: two listeners share " + text + ".");
+                return Optional.of("Invalid value for listeners: two listeners use the same address, " + text + ".");
             }
         }
         if (names.isEmpty()) {
-            return Optional.of("Invalid value for listeners: it must name at least one address.");
+            return Optional.of("Invalid value for listeners: it must contain at least one listener.");
         }
         return advertisedComplaint(advertised, names);
     }
@@ -82,13 +82,11 @@ public record Listener(String name, String host, int port) {
             if (parsed.isEmpty()
                     || parsed.get().port() == 0
                     || parsed.get().host().isEmpty()) {
-                return Optional.of("Invalid value '" + text
-                        + "' for advertised.listeners: it must be NAME://host:port with a host and a port.");
+                return Optional.of("Invalid value '" + text + "' for advertised.listeners: it must be NAME://host:port, with an explicit host and port.");
             }
             String name = parsed.get().name();
             if (!names.contains(name) || !seen.add(name)) {
-                return Optional.of("Invalid value '" + text + "' for advertised.listeners: " + name
-                        + " must be the name of one listener of listeners, once.");
+                return Optional.of("Invalid value '" + text + "' for advertised.listeners: " + name + " must be defined in listeners and advertised only once.");
             }
             if (parsed.get().host().equals("0.0.0.0") || parsed.get().host().equals("::")) {
                 return Optional.of("Invalid value '" + text + "' for advertised.listeners: clients cannot connect to "

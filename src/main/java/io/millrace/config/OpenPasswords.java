@@ -32,7 +32,6 @@ public final class OpenPasswords {
                 .toList();
         return names.isEmpty()
                 ? Optional.empty()
-                : Optional.of("Every user of this machine can read " + file + ", and it has secrets ("
-                        + String.join(", ", names) + "): take that right away with chmod o-r " + file + ".");
+                : Optional.of("The config file " + file + " is world-readable and contains secrets (" + String.join(", ", names) + "). Restrict access with chmod o-r " + file + ".");
     }
 }

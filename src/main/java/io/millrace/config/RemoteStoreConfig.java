@@ -94,7 +94,7 @@ public record RemoteStoreConfig(
 
     static Optional<String> warning(ConfigValues values) {
         return values.flag(ENABLE) && !isOn(values)
-                ? Optional.of("Tiered storage is off: " + ENABLE + "=true has no effect without remote.store.bucket.")
+                ? Optional.of("Tiered storage is disabled: " + ENABLE + "=true has no effect without remote.store.bucket.")
                 : Optional.empty();
     }
 
@@ -113,24 +113,20 @@ public record RemoteStoreConfig(
         }
         if (given(values, "remote.store.access.key").isPresent()
                 && values.secret("remote.store.secret.key").isEmpty()) {
-            return Optional.of("remote.store.access.key needs remote.store.secret.key.");
+            return Optional.of("remote.store.access.key requires remote.store.secret.key.");
         }
         String bucket = given(values, "remote.store.bucket").orElseThrow();
         if (bucket.contains("/")) {
-            return Optional.of("Invalid value '" + bucket
-                    + "' for remote.store.bucket: it is the name alone. A folder in it is remote.store.prefix.");
+            return Optional.of("Invalid value '" + bucket + "' for remote.store.bucket: it must be a bucket name only. Use remote.store.prefix for a path" + " within the bucket.");
         }
         String prefix = given(values, "remote.store.prefix").orElse("");
         if (NOT_A_FOLDER.matcher(prefix(prefix)).find()) {
-            return Optional.of("Invalid value '" + prefix
-                    + "' for remote.store.prefix: stores differ in what they make of a slash at the beginning, of two in a row,"
-                    + " of . and .., of backslashes and of control characters. Write it like kafka/prod.");
+            return Optional.of("Invalid value '" + prefix + "' for remote.store.prefix: it must not contain a leading slash, consecutive slashes, . or .." + " segments, backslashes or control characters, because object stores handle them" + " inconsistently. Use a prefix such as kafka/prod.");
         }
         return given(values, "remote.store.endpoint")
                 .filter(text -> !isAddress(text))
                 .map(
-                        text -> "Invalid value '" + text
-                                + "' for remote.store.endpoint: it must be http:// or https:// with a host, and nothing behind it.");
+                        text -> "Invalid value '" + text + "' for remote.store.endpoint: it must be an http:// or https:// URL with a host and no path.");
     }
 
     private static boolean isAddress(String text) {

@@ -78,12 +78,10 @@ public record TierSettings(
             return Optional.empty();
         }
         if (!hasStore) {
-            return Optional.of("remote.storage.enable needs an object store, and this cluster has none: set"
-                    + " remote.log.storage.system.enable=true and remote.store.bucket on every node.");
+            return Optional.of("remote.storage.enable requires tiered storage, which is not configured in this cluster. Set" + " remote.log.storage.system.enable=true and remote.store.bucket on every broker.");
         }
         if (topic.asksForCompaction()) {
-            return Optional.of("remote.storage.enable is for topics with cleanup.policy=delete: compacted ones stay on"
-                    + " the disks.");
+            return Optional.of("remote.storage.enable requires cleanup.policy=delete. Tiered storage is not supported for" + " compacted topics.");
         }
         return longer("local.retention.ms", retentionMs, "retention.ms", topic.retentionMs())
                 .or(() -> longer("local.retention.bytes", retentionBytes, "retention.bytes", topic.retentionBytes()))
@@ -98,9 +96,7 @@ public record TierSettings(
     public Optional<String> complaintAfter(TierSettings before) {
         return before.enabled && !enabled && !deleteOnDisable
                 ? Optional.of(
-                        "remote.storage.enable cannot be turned off without a word about the records in the store. To"
-                                + " delete them, set remote.log.delete.on.disable=true too. To keep them readable and copy no"
-                                + " more, set remote.log.copy.disable=true instead.")
+                        "Cannot disable remote.storage.enable without specifying what happens to the remote data. To" + " delete it, also set remote.log.delete.on.disable=true. To stop uploads and keep it" + " readable, set remote.log.copy.disable=true instead.")
                 : Optional.empty();
     }
 
@@ -108,22 +104,20 @@ public record TierSettings(
     private Optional<String> other(String localName, long local, String name, long whole) {
         return copyDisabled && local != AS_EVERYWHERE && local != whole
                 ? Optional.of(
-                        "With remote.log.copy.disable=true no more is copied, so %s (%d) must be as %s (%d), or -2."
-                                .formatted(localName, local, name, whole))
+                        ("With remote.log.copy.disable=true, segments are no longer uploaded, so %s (%d) must be equal" + " to %s (%d), or -2.").formatted(localName, local, name, whole))
                 : Optional.empty();
     }
 
     private static Optional<String> later(String lagName, long lag, String localName, long local) {
         return local != UNLIMITED && lag > local
-                ? Optional.of("%s (%d) must not be above %s (%d): nothing goes from the disks before it is copied."
-                        .formatted(lagName, lag, localName, local))
+                ? Optional.of(("%s (%d) must not be greater than %s (%d), because local segments are deleted only after they" + " are uploaded.").formatted(lagName, lag, localName, local))
                 : Optional.empty();
     }
 
     private static Optional<String> longer(String localName, long local, String name, long whole) {
         boolean longer = whole != UNLIMITED && local != AS_EVERYWHERE && (local == UNLIMITED || local > whole);
         return longer
-                ? Optional.of("%s (%d) must not be above %s (%d).".formatted(localName, local, name, whole))
+                ? Optional.of("%s (%d) must not be greater than %s (%d).".formatted(localName, local, name, whole))
                 : Optional.empty();
     }
 }

@@ -22,8 +22,6 @@ final class TrailingComments {
                 .collect(Collectors.joining(", "));
         return names.isEmpty()
                 ? Optional.empty()
-                : Optional.of("The value of " + names
-                        + " has a # in it, which begins no comment there: what follows belongs to"
-                        + " the value. Comments need a line of their own.");
+                : Optional.of("The value of " + names + " contains a #. Inline comments are not supported, so the text after it is part of the value." + " Put the comment on its own line.");
     }
 }

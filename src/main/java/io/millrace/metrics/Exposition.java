@@ -35,7 +35,7 @@ public final class Exposition {
 
     private Exposition begin(String name, boolean counter, String help) {
         if (!names.add(name)) {
-            throw new IllegalStateException("family " + name + " stands in two places");
+            throw new IllegalStateException("metric family " + name + " is declared more than once");
         }
         families.add(new Family(name, counter, help, new ArrayList<>()));
         return this;

@@ -67,6 +67,6 @@ final class ClusterMember {
     /** Returns when this node may lead. */
     void enter() {
         lifecycle.enter(node.vertx(), metadata.controller());
-        node.steps().done("the leadership of partitions", () -> lifecycle.leave(metadata.controller(), majority));
+        node.steps().done("partition leadership", () -> lifecycle.leave(metadata.controller(), majority));
     }
 }

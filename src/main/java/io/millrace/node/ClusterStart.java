@@ -98,14 +98,13 @@ final class ClusterStart {
         }
         BrokerRegistration registered = ((Outcome.Done<BrokerRegistration>) outcome).value();
         log.info(
-                "Registered as node {} of cluster {} in broker epoch {}",
+                "Registered as broker {} in cluster {} with broker epoch {}",
                 config.nodeId(),
                 store.state().image().clusterId(),
                 registered.brokerEpoch());
         if (!lost.isEmpty()) {
             log.warn(
-                    "The cluster was restored, and this node starts with new directories: {} had no copy on any other node and begin anew."
-                            + " Old records of tiered ones are read from the object store; everything else is lost, also of compacted ones",
+                    "The cluster was restored, and this broker is starting with new log directories. {} had no" + " replica on another broker and will start empty. Remote segments of tiered topics remain" + " readable. All other records are lost, including those of compacted topics",
                     Wording.names(lost));
         }
         return registered;
@@ -140,11 +139,11 @@ final class ClusterStart {
         Optional<TopicRegistration> topic = state.image().topic(found.topicId());
         boolean givenAway = topic.isPresent() && !isHere(topic.get(), found);
         if (givenAway || state.deletedTopics().containsKey(found.topicId())) {
-            log.info("{} was deleted or given to other nodes while this one was down: removed", found.topicPartition());
+            log.info("Removed {}, which was deleted or reassigned while this broker was down", found.topicPartition());
             logs.delete(found.topicPartition());
         } else if (topic.isEmpty()) {
             log.warn(
-                    "{} in {} belongs to topic id {}, which this cluster never had: it is left alone",
+                    "Ignoring {} in {}: its topic ID {} has never existed in this cluster. The files are left" + " unchanged",
                     found.topicPartition(),
                     found.directory(),
                     found.topicId());

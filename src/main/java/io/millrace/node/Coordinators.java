@@ -62,11 +62,11 @@ final class Coordinators {
     /** Has the coordination end before everything that has started up to now. */
     void endFirst() {
         StartSteps steps = node.steps();
-        steps.done("the coordination of share groups", () -> shares.stop().await());
-        steps.done("the coordination of groups", () -> groups.stop().await());
-        steps.done("the coordination of transactions", () -> transactions.stop().await());
-        steps.done("the coordination of schemas", () -> schemas.stop().await());
-        steps.done("the coordination of tables", () -> tables.stop().await());
+        steps.done("the share coordinator", () -> shares.stop().await());
+        steps.done("the group coordinator", () -> groups.stop().await());
+        steps.done("the transaction coordinator", () -> transactions.stop().await());
+        steps.done("the schema registry", () -> schemas.stop().await());
+        steps.done("the table coordinator", () -> tables.stop().await());
     }
 
     BlockProducerIds producerIds() {

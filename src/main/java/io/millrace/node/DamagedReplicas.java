@@ -58,13 +58,13 @@ final class DamagedReplicas {
                 .isPresent();
         if (!othersHaveIt) {
             log.error(
-                    "{}: records from offset {} on are missing, and no other replica is in sync: it goes on with what is left",
+                    "{}: records starting at offset {} are missing, and no other replica is in sync. Continuing" + " with the remaining records",
                     damaged.topicPartition(),
                     firstMissing);
             return;
         }
         log.warn(
-                "{}: records from offset {} on are missing: this replica leaves the in-sync set and copies them again",
+                "{}: records starting at offset {} are missing. This replica is leaving the ISR to fetch them" + " again",
                 damaged.topicPartition(),
                 firstMissing);
         if (firstMissing > damaged.logStartOffset()) {

@@ -69,7 +69,7 @@ final class HazelcastLink {
         DirectoryContents.look(config.logDirs(), config.nodeId()); // Refused before the others hear of this node.
         Optional<PrivateCluster> secured = PrivateCluster.of(config, own, clock);
         MetadataJournal journal = MetadataJournal.open(config.logDirs().get(0));
-        steps.done("the metadata journal", journal::close);
+        steps.done("the metadata log", journal::close);
         UUID incarnation = new UUID(random.nextLong(), random.nextLong());
         MetNodes met = MetNodes.in(config.logDirs().get(0));
         HazelcastNode node = HazelcastNode.start(
@@ -85,7 +85,7 @@ final class HazelcastLink {
                         RegisterNeed.of(journal.tail()),
                         Optional.of(met)),
                 clock);
-        steps.done("the membership", node::close);
+        steps.done("cluster membership", node::close);
         node.restartWanted().onSuccess(onLost::accept);
         VertxOptions options = EventLoops.options(config);
         EventBusOptions eventBus = options.getEventBusOptions()
@@ -106,11 +106,11 @@ final class HazelcastLink {
                 .recover(failure -> Future.failedFuture(
                         failure instanceof IOException
                                 ? new ListenException(
-                                        own.host() + ":" + eventBus.getPort() + " for messages of other nodes",
+                                        own.host() + ":" + eventBus.getPort() + " for inter-broker messages",
                                         "cluster.messages.port=",
                                         failure)
                                 : failure)));
-        steps.done("the verticles", () -> close(vertx, node));
+        steps.done("the event loops", () -> close(vertx, node));
         secured.ifPresent(known -> known.watch(vertx));
         node.keepWithinReach(vertx);
         beforeMetadata.accept(vertx);

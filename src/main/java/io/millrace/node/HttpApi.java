@@ -83,7 +83,7 @@ final class HttpApi {
         if (!http.enabled()) {
             return;
         }
-        gate.close("the node starts");
+        gate.close("the broker is starting");
         Stream.generate(() -> new HttpVerticle(http, tls, gate, memory))
                 .limit(http.instances())
                 .forEach(servers::add);
@@ -105,15 +105,15 @@ final class HttpApi {
         gate.close(() -> {
             String obstacle = metadata.get();
             return obstacle.isEmpty()
-                    ? "the node starts: it reads its logs"
-                    : "the node waits for the cluster's metadata: " + obstacle;
+                    ? "the broker is starting: loading logs"
+                    : "the broker is waiting for the cluster metadata: " + obstacle;
         });
     }
 
     private void renew(HttpTls keys) {
         Stream.concat(Stream.of(servers.get(0)), registry.stream())
                 .forEach(server ->
-                        server.renew(keys).onFailure(failure -> log.error("HTTP: new keys are not in force", failure)));
+                        server.renew(keys).onFailure(failure -> log.error("HTTP: failed to apply the new TLS certificate", failure)));
     }
 
     /**
@@ -199,21 +199,21 @@ final class HttpApi {
                             "log dir",
                             false,
                             directory.path() + " is offline: " + reason,
-                            "a directory is offline: the log of the node says which and why"))
+                            "a log directory is offline: see the broker log for details"))
                     .orElseGet(() -> {
                         String state = " is online" + room(directory, services);
-                        return new HealthCheck("log dir", true, directory.path() + state, "a directory" + state);
+                        return new HealthCheck("log dir", true, directory.path() + state, "a log directory" + state);
                     }));
         }
         if (base.store() instanceof HazelcastClusterStore store) {
             String obstacle = store.waitingFor();
             checks.add(new HealthCheck(
-                    "metadata", obstacle.isEmpty(), obstacle.isEmpty() ? "can be changed" : "waits for: " + obstacle));
+                    "metadata", obstacle.isEmpty(), obstacle.isEmpty() ? "is writable" : "is unavailable: " + obstacle));
         }
         BrokerRegistration own = services.cluster().image().brokers().get(config.nodeId());
         boolean active = own != null && own.active();
         checks.add(new HealthCheck(
-                "registration", active, "this node is " + (own == null ? "not registered" : own.state())));
+                "registration", active, "this broker is " + (own == null ? "not registered" : own.state())));
         checks.addAll(heapReport.checks());
         checks.addAll(openPorts);
         checks.addAll(security.checks());
@@ -231,6 +231,6 @@ final class HttpApi {
 
     /** Lets no more requests in; the node says that it stops. */
     void close() {
-        gate.close("the node stops");
+        gate.close("the broker is shutting down");
     }
 }

@@ -39,7 +39,7 @@ final class IdleRecords {
         byKind.forEach((kind, records) -> {
             if (kind.equals(LegacyRules.KIND)) {
                 if (!accessControlled) {
-                    names.add("access rules (" + records.size() + "), until authorizer.class.name is set");
+                    names.add("ACLs (" + records.size() + "), until authorizer.class.name is set");
                 }
             } else if (kind.equals(LegacyTokens.KIND)) {
                 if (!withTokens) {
@@ -56,7 +56,7 @@ final class IdleRecords {
                 .sorted()
                 .collect(Collectors.joining(", "));
         if (!settings.isEmpty()) {
-            names.add("settings " + settings);
+            names.add("configs " + settings);
         }
         return names;
     }

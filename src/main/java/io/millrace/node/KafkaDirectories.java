@@ -87,10 +87,7 @@ final class KafkaDirectories {
         List<TopicPartition> elsewhere = metadata.notOn(nodeId);
         if (!elsewhere.isEmpty()) {
             throw new StorageException(
-                    "Cannot take over the directory of broker %d from %s: it was one of several, and %d partitions, such as %s,"
-                                    .formatted(nodeId, log.directory(), elsewhere.size(), elsewhere.get(0))
-                            + " are on others only. Nothing was changed. Start the brokers again, move all partitions to this one"
-                            + " with kafka-reassign-partitions.sh, and stop them.");
+                    ("Cannot import Kafka broker %d from %s: it was part of a multi-broker cluster, and %d" + " partitions, such as %s, have replicas only on other brokers. Nothing was changed. Restart" + " the Kafka brokers, move all partitions to this broker with kafka-reassign-partitions.sh," + " and stop them again.").formatted(nodeId, log.directory(), elsewhere.size(), elsewhere.get(0)));
         }
         return metadata;
     }
@@ -100,11 +97,7 @@ final class KafkaDirectories {
             return log.read();
         } catch (CorruptRecordException e) {
             throw new StorageException(
-                    "Cannot take over what Kafka knew, its topics and their settings among it, from " + log.directory()
-                            + ": " + e.getMessage()
-                            + ". Nothing was changed. Start that Kafka once more and stop it, which writes the log anew,"
-                            + " or move this directory away: topics are then found by their logs, and keep all records"
-                            + " until they get settings.",
+                    "Cannot import Kafka's metadata, including topics and their configs, from " + log.directory() + ": " + e.getMessage() + ". Nothing was changed. Start and stop Kafka once so that it rewrites the metadata log." + " Alternatively, move this directory elsewhere: topics are then discovered from their logs," + " and retain all records until you configure them.",
                     e);
         }
     }
@@ -126,10 +119,10 @@ final class KafkaDirectories {
         }
         Decision<KafkaLegacy> decision = KafkaTakeover.decide(state, theirs, config.nodeId());
         if (!(store.commit(decision.changes(), state.image().version()) instanceof CommitOutcome.Committed)) {
-            throw new StorageException("The metadata changed while this node was starting: start it again.");
+            throw new StorageException("The metadata changed while this broker was starting. Start the broker again.");
         }
         log.info(
-                "Takes over from Kafka, by {}: {} topics and the settings of everything",
+                "Imported Kafka's metadata from {}: {} topics and all configs",
                 metadataLog.get().directory(),
                 theirs.topics().size());
         List<String> idle = IdleRecords.names(
@@ -138,7 +131,7 @@ final class KafkaDirectories {
                 config.accessControlled(),
                 !config.delegationTokens().secretKey().isEmpty());
         if (!idle.isEmpty()) {
-            log.warn("Keeps from Kafka what has no effect here: {}", String.join("; ", idle));
+            log.warn("Preserved Kafka metadata that has no effect in Millrace: {}", String.join("; ", idle));
         }
         return true;
     }
@@ -163,8 +156,7 @@ final class KafkaDirectories {
             }
         } catch (CorruptRecordException | FileSystemException unusable) {
             log.warn(
-                    "Cannot tell the Kafka that had these directories which leader epochs began here: {}. If it has them back,"
-                            + " its clients may have to be started anew",
+                    "Cannot record the new leader epochs in Kafka's metadata log: {}. After a rollback to Kafka," + " clients may need to be restarted",
                     unusable.toString());
         }
     }
@@ -175,7 +167,7 @@ final class KafkaDirectories {
                 .collect(Collectors.toMap(TopicRegistration::id, TopicRegistration::name));
         List<Path> back = ReturnedLogs.bringBack(config.logDirs(), topics);
         if (!back.isEmpty()) {
-            log.info("Brings back what Kafka had put aside as it did not know the topics: {}", back);
+            log.info("Restored logs that Kafka had marked as stray because it did not know their topics: {}", back);
         }
     }
 }

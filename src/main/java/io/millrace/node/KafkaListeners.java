@@ -86,7 +86,7 @@ final class KafkaListeners {
             node.steps().done("a Kafka listener", () -> vertx.undeploy(id).await());
         }
         security.watch(vertx, metadata::config);
-        security.warning().ifPresent(log::warn);
+        security.warning().ifPresent(warning -> log.warn("This broker is {}", warning));
         return addresses(servers.get(0).boundPorts());
     }
 
@@ -94,16 +94,16 @@ final class KafkaListeners {
     static FigureSource memoryFigures(KafkaEndpoint endpoint) {
         NetworkMemory memory = endpoint.memory();
         return out -> {
-            out.gauge("millrace_response_bytes", "Bytes that responses hold until clients have read them")
+            out.gauge("millrace_response_bytes", "Bytes held by responses that clients have not yet read")
                     .sample(memory.responses().usedBytes());
-            out.gauge("millrace_request_spool_bytes", "Bytes of incomplete requests that are kept on disk")
+            out.gauge("millrace_request_spool_bytes", "Bytes of incomplete requests spooled to disk")
                     .sample(memory.spool().usedBytes());
-            out.gauge("millrace_connections_waiting", "Connections that wait for memory")
+            out.gauge("millrace_connections_waiting", "Connections waiting for memory")
                     .sample(memory.requests().waiterCount(), "memory", "request")
                     .sample(memory.responses().waiterCount(), "memory", "response");
             out.counter(
                             "millrace_connections_rejected_total",
-                            "Connections that were closed because a limit was reached")
+                            "Connections closed because a limit was reached")
                     .sample(endpoint.capacity().rejections());
         };
     }

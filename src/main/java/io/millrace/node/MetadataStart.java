@@ -72,9 +72,7 @@ final class MetadataStart {
         }
         if (!decision.reply().isEmpty()) {
             log.warn(
-                    "Found topics that the metadata did not know and adopts them: {}. Their settings are not known, so they"
-                            + " keep all records: 'millrace topic alter' gives them a retention. If they come from a Kafka"
-                            + " whose server.properties names a metadata.log.dir, start again with that key",
+                    "Imported topics that were found on disk but not in the metadata: {}. Their configs are" + " unknown, so they retain all records. Set their retention with 'millrace topic alter'. If" + " they come from a Kafka broker whose server.properties sets metadata.log.dir, restart with" + " that config",
                     decision.reply());
         }
     }
@@ -88,7 +86,7 @@ final class MetadataStart {
                 .toList();
         if (!left.isEmpty()) {
             log.warn(
-                    "These logs of deleted topics still take room, and can be removed while this node is stopped: {}",
+                    "These logs of deleted topics still use disk space, and can be removed while this broker is" + " stopped: {}",
                     left);
         }
     }
@@ -98,7 +96,7 @@ final class MetadataStart {
         commit(strays);
         if (!strays.reply().isEmpty()) {
             log.warn(
-                    "Leaves the logs of topics alone that Kafka had deleted: {}. Their directories can be removed",
+                    "Ignoring the logs of topics that were deleted in Kafka: {}. Their directories can be removed",
                     strays.reply());
         }
     }
@@ -107,7 +105,7 @@ final class MetadataStart {
         if (!decision.changes().isEmpty()
                 && !(store.commit(decision.changes(), store.state().image().version())
                         instanceof CommitOutcome.Committed)) {
-            throw new StorageException("The metadata changed while this node was starting: start it again.");
+            throw new StorageException("The metadata changed while this broker was starting. Start the broker again.");
         }
     }
 

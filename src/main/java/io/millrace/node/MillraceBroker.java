@@ -111,7 +111,7 @@ public final class MillraceBroker implements RunningNode {
             MillraceBroker broker = new MillraceBroker(config, clock, exit);
             broker.heapMonitor.start();
             broker.steps.done("the heap monitor", broker.heapMonitor::close);
-            broker.steps.done("the figures", broker.telemetry::close);
+            broker.steps.done("the metrics registry", broker.telemetry::close);
             try {
                 broker.start(groundwork.lay(broker));
                 return broker;
@@ -127,7 +127,7 @@ public final class MillraceBroker implements RunningNode {
                 if (!isLost || failed instanceof NewerVersionException) {
                     throw failed;
                 }
-                log.warn("Node {} starts anew to find into its cluster: {}", config.nodeId(), failed.getMessage());
+                log.warn("Broker {} is restarting to join its cluster: {}", config.nodeId(), failed.getMessage());
             }
         }
     }
@@ -142,14 +142,14 @@ public final class MillraceBroker implements RunningNode {
                 .vertx(EventLoops.options(config))
                 .withTransport(new GuardedTransport(connections))
                 .build();
-        steps.done("the verticles", () -> vertx.close().await());
+        steps.done("the event loops", () -> vertx.close().await());
         listenForHttp(vertx);
         return StandaloneStart.found(vertx, config, clock, random, heap, steps);
     }
 
     private Foundation join() throws IOException {
         ClusterAddress own = new AddressSearch(clock).find(config);
-        OpenPorts.warningOfCluster(config).ifPresent(warning -> log.warn("This node is {}", warning));
+        OpenPorts.warningOfCluster(config).ifPresent(warning -> log.warn("This broker is {}", warning));
         ClusterLink link = HazelcastLink.open(
                 config,
                 own,
@@ -166,9 +166,9 @@ public final class MillraceBroker implements RunningNode {
 
     private void listenForHttp(Vertx vertx) {
         security.askIssuers(vertx);
-        steps.done("the questions to issuers of tokens", security::leaveIssuers);
+        steps.done("the identity provider clients", security::leaveIssuers);
         http.listen(vertx);
-        steps.done("the start of HTTP", http::settle);
+        steps.done("the HTTP listeners", http::settle);
     }
 
     /** The part of a start that differs between a node of its own and one of several. */
@@ -228,7 +228,7 @@ public final class MillraceBroker implements RunningNode {
         NodeInsight insight = figures.insight(kafka);
         List<FigureSource> sources = figures.sources(kafka, services, insight);
         addresses.addAll(http.open(base, services, insight, telemetry, sources));
-        steps.done("requests over HTTP", http::close);
+        steps.done("HTTP request handling", http::close);
     }
 
     @Override
@@ -259,7 +259,7 @@ public final class MillraceBroker implements RunningNode {
     @Override
     public void close() {
         if (!steps.undo()) {
-            throw new IllegalStateException("some parts could not be stopped, the log says which");
+            throw new IllegalStateException("some components failed to stop; see the log for details");
         }
     }
 }

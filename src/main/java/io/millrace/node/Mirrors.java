@@ -50,7 +50,7 @@ final class Mirrors {
             LogViews logs,
             TransactionMarkers markers,
             Supplier<Future<?>> positionsTopic) {
-        node.steps().done("the copying from other clusters", () -> open.stop().await());
+        node.steps().done("mirroring", () -> open.stop().await());
         MirrorService service = new MirrorService(
                 new MirrorService.Ports(
                         node.vertx(),
@@ -68,7 +68,7 @@ final class Mirrors {
                         node.clock()),
                 open);
         Runnable end = service.start();
-        node.steps().done("the watch over other clusters", end::run);
+        node.steps().done("the mirror link monitor", end::run);
         return service;
     }
 }

@@ -104,7 +104,7 @@ final class NodeFigures {
     }
 
     private static void offlineDirectories(Exposition out, LogManager logs) {
-        out.gauge("kafka_log_logmanager_offlinelogdirectorycount", "Directories of log.dirs that cannot be used")
+        out.gauge("kafka_log_logmanager_offlinelogdirectorycount", "Number of offline log directories")
                 .sample(logs.directories().stream()
                         .filter(directory -> directory.offlineReason().isPresent())
                         .count());
@@ -120,7 +120,7 @@ final class NodeFigures {
                 endpoint.requests(),
                 partitions.flushes());
         Runnable end = history.start(node.vertx());
-        node.steps().done("the history of this node", end::run);
+        node.steps().done("the metrics history", end::run);
         return new NodeInsight(
                 new NodeTotals(directory, endpoint.requests(), partitions.flushes()),
                 history,

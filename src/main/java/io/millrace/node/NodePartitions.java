@@ -63,12 +63,12 @@ final class NodePartitions {
         metadata.tell(new InstanceScaling(
                 owners, image -> EffectiveConfigs.ofBroker(config, image).partitionInstances()));
         // Undone behind the controller: as long as images come, there are files to open.
-        node.steps().done("the hosting of partitions", () -> hosting.stop().await());
+        node.steps().done("partition hosting", () -> hosting.stop().await());
     }
 
     /** Has reads from disk end before everything that has started up to now. */
     void endReadsFirst() {
-        node.steps().done("reads from disk", () -> open.coldReads().drain().await());
+        node.steps().done("disk reads", () -> open.coldReads().drain().await());
     }
 
     /** Moves between directories; those that a stop has interrupted go on. */
@@ -77,7 +77,7 @@ final class NodePartitions {
                 node.vertx(),
                 node.foundation().logs().moves(),
                 () -> metadata.config().replicaAlterLogDirsIoMaxBytesPerSecond());
-        node.steps().done("moves between directories", () -> moves.stop().await());
+        node.steps().done("replica moves between log directories", () -> moves.stop().await());
         moves.resume(open.directory());
         return moves;
     }

@@ -35,7 +35,7 @@ public final class NodeRestore implements Restoration {
         RemoteStoreConfig remote = config.remoteStore()
                 .orElseThrow(
                         () -> CommandFailure.usage(
-                                "No object store is set: give the settings that the node had, with remote.log.storage.system.enable=true and remote.store.bucket."));
+                                "Remote storage is not configured. Use the broker's original configuration, including" + " remote.log.storage.system.enable=true and remote.store.bucket."));
         StoredCluster cluster = open(remote, environment, clock);
         try {
             new NewDirectories(config.logDirs()).requireEmpty();
@@ -63,20 +63,16 @@ public final class NodeRestore implements Restoration {
         List<Integer> nodes =
                 restore.state().image().brokers().keySet().stream().sorted().toList();
         List<String> plan = new ArrayList<>();
-        plan.add("Cluster " + restore.state().image().clusterId() + " comes back as it was at " + restore.copiedAt()
-                + ", from " + cluster.address() + ". This is node " + restore.nodeId() + ", in " + config.logDirs()
-                + ".");
-        say(plan, "Read from the store, without the newest records, which were on disks alone", Source.STORE);
-        say(plan, "Copied to the disk, " + Wording.bytes((double) restore.copiedBytes()), Source.COPY);
-        say(plan, "Empty, because nothing of them is in the store", Source.NOWHERE);
+        plan.add("Cluster " + restore.state().image().clusterId() + " will be restored to its state at " + restore.copiedAt() + " from " + cluster.address() + ". This is broker " + restore.nodeId() + ", with log directories " + config.logDirs() + ".");
+        say(plan, "Served from remote storage, without the newest records that were not uploaded", Source.STORE);
+        say(plan, "Downloaded to disk, " + Wording.bytes((double) restore.copiedBytes()), Source.COPY);
+        say(plan, "Empty, because they have no data in remote storage", Source.NOWHERE);
         if (nodes.size() > 1) {
             plan.add(
-                    "The cluster has the nodes " + nodes
-                            + ". Do this for most of them before you start the first; the others can start with empty directories then.");
+                    "The cluster has brokers " + nodes + ". Restore a majority of them before you start the first one. The others can then start with" + " empty log directories.");
         }
         if (!restore.scarce().isEmpty()) {
-            plan.add("Do it for every node that has a partition of " + Wording.names(restore.scarce())
-                    + ": these have so few replicas that one which is left out may come back empty.");
+            plan.add("Restore every broker that has a replica of " + Wording.names(restore.scarce()) + ". These topics have so few replicas that a partition may be empty if a broker is skipped.");
         }
         return plan;
     }

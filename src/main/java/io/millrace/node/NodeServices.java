@@ -138,8 +138,7 @@ record NodeServices(
         boolean ruled = !cluster.image().security().rules().byPattern().isEmpty();
         if (config.accessControlled() && config.superUsers().isEmpty() && !config.openWithoutRules() && !ruled) {
             log.warn(
-                    "Access control is on, and nobody may do anything: there is no rule yet, and only one of super.users could make"
-                            + " the first. Set super.users=User:NAME and start again.");
+                    "ACLs are enabled, but no ACLs or super users exist, so all requests will be denied. Only a" + " super user can create the first ACL. Set super.users=User:NAME and restart the broker.");
         }
     }
 

@@ -39,7 +39,7 @@ import java.util.Optional;
 /** Services that answer questions and refuse whatever would change something. Stateless. */
 public final class ReadOnlyServices {
     public static final String SENTENCE =
-            "This node takes no changes over HTTP, because http.read.only=true is set. Use a Kafka client.";
+            "This broker rejects changes over HTTP because http.read.only=true is set. Use a Kafka client.";
 
     private static final Refusal REFUSAL = new Refusal(Reason.POLICY_VIOLATION, SENTENCE);
 

@@ -106,7 +106,7 @@ final class ServiceStart {
         Runnable endTableEnds = new TableEnds(
                         node.vertx(), cluster, directory, deletedTables, disks::isCramped, tables, peers, node.nodeId())
                 .start();
-        node.steps().done("what retention keeps for tables", endTableEnds::run);
+        node.steps().done("the retention holds for tables", endTableEnds::run);
         DataApis.Services data = data(fetches, schemas.validation(), disks.reserve());
         ReplicaMoves moves = partitions.moves();
         ConfigService configs = new ConfigService(commands, decisions, cluster, config);
@@ -128,7 +128,7 @@ final class ServiceStart {
         GroupWatch watch = watch(groups, logViews, office.alerts());
         Runnable endUpkeep = new TokenUpkeep(commands, cluster, node.nodeId(), node.clock())
                 .start(node.vertx(), config.delegationTokens().expiryCheckIntervalMs());
-        node.steps().done("the upkeep of delegation tokens", endUpkeep::run);
+        node.steps().done("delegation token expiration", endUpkeep::run);
         return new NodeServices(
                 config,
                 cluster,
@@ -176,7 +176,7 @@ final class ServiceStart {
         QuotaExchange exchange = new QuotaExchange(
                 node.nodeId(), () -> metadata.config().quotasOfCluster(), cluster, peers, meters, node.clock());
         Runnable end = exchange.start(node.vertx());
-        node.steps().done("the exchange about quotas", end::run);
+        node.steps().done("cluster-wide quota sharing", end::run);
         return meters;
     }
 
@@ -191,7 +191,7 @@ final class ServiceStart {
                 peers,
                 node.clock());
         Runnable end = disks.start(node.vertx());
-        node.steps().done("the watch over disks", end::run);
+        node.steps().done("the disk monitor", end::run);
         return disks;
     }
 
@@ -239,7 +239,7 @@ final class ServiceStart {
 
     private GroupWatch watch(GroupService groups, LogViews logViews, RaisedAlerts raised) {
         GroupWatch watch = coordinators.groups().watch(groups, logViews, raised);
-        node.steps().done("the watch over groups", watch::stop);
+        node.steps().done("the group monitor", watch::stop);
         watch.start(config.groups().alerts().checkIntervalMs());
         return watch;
     }

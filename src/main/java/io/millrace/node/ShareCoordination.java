@@ -93,7 +93,7 @@ final class ShareCoordination {
     }
 
     ShareStateStore states() {
-        return Objects.requireNonNull(states, "share groups are not served yet");
+        return Objects.requireNonNull(states, "the share coordinator has not started yet");
     }
 
     /** Serves share consumers from now on. */

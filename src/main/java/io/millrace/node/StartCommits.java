@@ -49,13 +49,12 @@ final class StartCommits {
                 if (nobodyKnows.isLast() || attempt == MAX_ATTEMPTS - 1) {
                     throw nobodyKnows;
                 }
-                log.warn("{}. Node {} tries again", nobodyKnows.getMessage(), nodeId);
+                log.warn("{}. Broker {} is retrying", nobodyKnows.getMessage(), nodeId);
                 state = store.state();
             }
         }
         ClusterImage image = state.image();
         throw new StorageException(
-                "Others changed the metadata %d times while node %d was starting (version %d): start it again."
-                        .formatted(MAX_ATTEMPTS, nodeId, image.version()));
+                "The metadata changed %d times while broker %d was starting (version %d). Start the broker again.".formatted(MAX_ATTEMPTS, nodeId, image.version()));
     }
 }

@@ -41,7 +41,7 @@ final class StartSteps {
             try {
                 step.undo().run();
             } catch (Exception failure) {
-                log.error("Could not stop {}", step.name(), failure);
+                log.error("Failed to stop {}", step.name(), failure);
                 clean = false;
             }
         }

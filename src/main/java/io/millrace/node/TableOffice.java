@@ -100,7 +100,7 @@ final class TableOffice {
         work = begun;
         tidied.start();
         upkeep = tidied;
-        node.steps().done("the tables of topics", () -> {
+        node.steps().done("the Iceberg tables", () -> {
             endFiles.run();
             Future.all(begun.stop(), tidied.stop()).await();
             Future.all(translators.drain(), mergers.drain()).await();

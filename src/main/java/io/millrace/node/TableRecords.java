@@ -67,8 +67,7 @@ record TableRecords(RoutedReads reads, RoutedOffsets offsets) implements TableLo
                         ? read(topic, partition, offset, command.maxBytes())
                         : Future.succeededFuture(Outcome.refused(
                                 Reason.STORAGE_ERROR,
-                                "The records of " + topic.name() + "-" + partition + " from offset " + offset
-                                        + " on do not come from the object store. Its node's log says why.")));
+                                "Cannot read " + topic.name() + "-" + partition + " at offset " + offset + " from remote storage. See the log of its broker for the cause.")));
     }
 
     private static Found found(ReadPartition read) {

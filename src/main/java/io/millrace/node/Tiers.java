@@ -43,7 +43,7 @@ final class Tiers {
                         node.foundation().logs().chunkFiles(),
                         System.getenv()),
                 () -> metadata.config().remoteStore().orElseThrow());
-        node.steps().done("the work in the object store", () -> tiering.stop().await());
+        node.steps().done("tiered storage", () -> tiering.stop().await());
         tiering.start();
         return Optional.of(tiering);
     }

@@ -58,7 +58,7 @@ final class TrailKeeping {
                         node.clock()));
         AuditDelivery delivery = new AuditDelivery(node.vertx(), trail, toTopic, toFile);
         delivery.start();
-        node.steps().done("the audit trail", () -> {
+        node.steps().done("the audit log", () -> {
             note(trail, STOP, node.nodeId());
             delivery.stop().await();
         });

@@ -49,7 +49,7 @@ public final class EventLoopLag implements FigureSource {
 
     @Override
     public void addTo(Exposition out) {
-        out.gauge("millrace_event_loop_lag_seconds", "How late event loops ran a timer since the start")
+        out.gauge("millrace_event_loop_lag_seconds", "Event loop delay since startup, measured with a timer")
                 .sample(lag.quantileMs(0.5) / 1e3, "quantile", "0.50")
                 .sample(lag.quantileMs(0.99) / 1e3, "quantile", "0.99")
                 .sample(lag.quantileMs(1) / 1e3, "quantile", "1");

@@ -23,7 +23,7 @@ public final class Blanks {
     public static Optional<String> complaint(String name) {
         return strip(name).equals(name)
                 ? Optional.empty()
-                : Optional.of("The name '" + name + "' begins or ends with a blank. Leave the blank out.");
+                : Optional.of("The name '" + name + "' has leading or trailing whitespace. Remove the whitespace.");
     }
 
     private static boolean isBlank(char character) {

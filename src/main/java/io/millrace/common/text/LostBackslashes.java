@@ -35,7 +35,6 @@ public final class LostBackslashes {
                 .collect(Collectors.joining(", "));
         return paths.isEmpty()
                 ? Optional.empty()
-                : Optional.of("Single backslashes are lost in " + file + ": " + paths
-                        + ". Write two for each, or slashes: C:\\\\data or C:/data.");
+                : Optional.of("Unescaped backslashes are dropped in " + file + ": " + paths + ". Use double backslashes or forward slashes: C:\\\\data or C:/data.");
     }
 }

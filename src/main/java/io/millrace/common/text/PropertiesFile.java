@@ -52,8 +52,7 @@ public final class PropertiesFile {
         try {
             properties.load(new StringReader(prepared.apply(text(utf8))));
         } catch (IllegalArgumentException badEscape) {
-            throw new UnreadableTextException("a \\u in it has no four hexadecimal digits behind it."
-                    + " In a path, write two backslashes for each, or slashes");
+            throw new UnreadableTextException("a \\u escape is not followed by four hexadecimal digits. In a path, use double backslashes" + " or forward slashes");
         }
         Map<String, String> values = new LinkedHashMap<>();
         for (String name : properties.stringPropertyNames()) {
@@ -86,8 +85,7 @@ public final class PropertiesFile {
                 return line;
             }
             throw new UnreadableTextException(
-                    "line " + number + " has a character that is not in UTF-8. Save the file as"
-                            + " UTF-8, or write the character as \\u and its four hexadecimal digits");
+                    "line " + number + " is not valid UTF-8. Save the file as UTF-8, or escape the character as \\uXXXX");
         }
     }
 }

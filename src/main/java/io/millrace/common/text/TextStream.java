@@ -102,7 +102,7 @@ public final class TextStream {
         boolean marked = found.markBytes() > 0;
         if (!found.sure() && !textForSure && declared.isEmpty()) {
             throw new UnreadableTextException(
-                    "it looks like " + found.charset().name() + ", but has no byte-order mark that says so");
+                    "it appears to be " + found.charset().name() + ", but has no byte-order mark");
         }
         boolean vague = declared.isEmpty()
                 || declared.get().equals(StandardCharsets.UTF_16) // It may be either of the two.
@@ -119,13 +119,13 @@ public final class TextStream {
         CharBuffer text = CharBuffer.allocate((int) Math.ceil(bytes.remaining() * (double) from.maxCharsPerByte()) + 2);
         CoderResult result = from.decode(bytes, text, ended);
         if (result.isError()) {
-            throw new UnreadableTextException("it is not in " + charsetName + ", in which it seems to be");
+            throw new UnreadableTextException("it is not valid " + charsetName + ", the expected encoding");
         }
         held = remaining(bytes);
         try {
             return remaining(StandardCharsets.UTF_8.newEncoder().encode(text.flip()));
         } catch (CharacterCodingException halfCharacter) {
-            throw new UnreadableTextException("it has half a character of " + charsetName);
+            throw new UnreadableTextException("it contains an incomplete " + charsetName + " character");
         }
     }
 

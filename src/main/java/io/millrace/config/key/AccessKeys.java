@@ -18,7 +18,7 @@ public final class AccessKeys {
             "kafka.security.auth.SimpleAclAuthorizer");
 
     static final ValueRule PRINCIPALS = new ValueRule(
-            "principals such as User:ann, separated by semicolons",
+            "a semicolon-separated list of principals such as User:ann",
             value -> principals((String) value).stream().allMatch(name -> name.indexOf(':') > 0));
 
     private AccessKeys() {}
@@ -30,17 +30,15 @@ public final class AccessKeys {
                         STRING,
                         "",
                         new ValueRule(
-                                "org.apache.kafka.metadata.authorizer.StandardAuthorizer for access control, or empty for none:"
-                                        + " other classes of authorizers are not loaded",
+                                "org.apache.kafka.metadata.authorizer.StandardAuthorizer or empty (custom authorizers are not" + " supported)",
                                 value -> ((String) value).isBlank() || KAFKAS.contains(((String) value).trim())),
-                        "Access control by rules (kafka-acls.sh, millrace acl) with"
-                                + " org.apache.kafka.metadata.authorizer.StandardAuthorizer; empty: everybody may do everything."),
+                        "The authorizer. Set it to org.apache.kafka.metadata.authorizer.StandardAuthorizer to enforce" + " ACLs, which you manage with kafka-acls.sh or 'millrace acl'. If empty, all operations are" + " allowed."),
                 broker(
                         "super.users",
                         STRING,
                         "",
                         PRINCIPALS,
-                        "Who may do everything, whatever the rules say: users, groups and roles, such as User:ann;Group:admins;Role:chief."),
+                        "The users, groups and roles that are allowed all operations regardless of ACLs, for example" + " User:ann;Group:admins;Role:operator."),
                 broker(
                         "anonymous.principal",
                         STRING,
@@ -48,14 +46,13 @@ public final class AccessKeys {
                         new ValueRule(
                                 "a principal such as User:guest",
                                 value -> ((String) value).trim().indexOf(':') > 0),
-                        "What rules call clients that do not say who they are. With a listener's prefix, everybody who comes"
-                                + " by it has that name."),
+                        "The principal of unauthenticated clients. With a listener prefix, it applies to the clients" + " of that listener."),
                 broker(
                         "allow.everyone.if.no.acl.found",
                         BOOLEAN,
                         "false",
                         any(),
-                        "Whether everybody may do everything with a topic, group or other resource that no rule is about."));
+                        "Whether all principals are allowed all operations on a topic, group or other resource that" + " has no ACLs."));
     }
 
     /** The principals of a list. People write the type of users in more ways than one. */

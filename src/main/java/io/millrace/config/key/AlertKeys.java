@@ -21,22 +21,20 @@ final class AlertKeys {
                         LONG,
                         "60000",
                         atLeast(0),
-                        "How long a node may be away, and a partition without a leader or short of copies, before an alert"
-                                + " is raised: longer than a restart takes."),
+                        "The time that a broker can be down, or a partition offline or under-replicated, before an" + " alert is raised. Set it higher than the duration of a restart."),
                 broker(
                                 "alert.muted",
                                 LIST,
                                 "",
                                 any(),
-                                "Alerts that nobody wants to hear of for now. The console and POST /admin/alerts/mutes write it.")
+                                "The alerts that are currently muted. The console and POST /admin/alerts/mutes update this" + " config.")
                         .dynamic(),
                 broker(
                                 "alert.webhook.url",
                                 PASSWORD,
                                 "",
                                 any(),
-                                "Address to which alerts are posted as JSON when they are raised and when they are over: the"
-                                        + " incoming webhook of a chat, or whatever takes those of Prometheus' Alertmanager.")
+                                "The URL to which alerts are posted as JSON when they are raised or resolved. It can be the" + " incoming webhook of a chat service, or any receiver of Prometheus Alertmanager webhooks.")
                         .dynamic()
                         .confidential(),
                 broker(
@@ -44,13 +42,12 @@ final class AlertKeys {
                                 PASSWORD,
                                 "",
                                 any(),
-                                "Mail server for alerts, such as smtp://user:password@mail.example.org:587, or smtps:// for TLS"
-                                        + " from the first byte.")
+                                "The SMTP server for alert emails, for example smtp://user:password@mail.example.org:587. Use" + " smtps:// for implicit TLS.")
                         .dynamic()
                         .confidential(),
-                broker("alert.mail.from", STRING, "", any(), "Sender of mails about alerts; unset: the first receiver.")
+                broker("alert.mail.from", STRING, "", any(), "The sender address of alert emails. If not set, the first recipient is used.")
                         .dynamic(),
-                broker("alert.mail.to", LIST, "", any(), "Addresses that get a mail when alerts are raised or over.")
+                broker("alert.mail.to", LIST, "", any(), "The email addresses to notify when alerts are raised or resolved.")
                         .dynamic());
     }
 }

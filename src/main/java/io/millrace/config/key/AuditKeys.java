@@ -24,45 +24,42 @@ final class AuditKeys {
                         LIST,
                         "",
                         someOfInAnyCase("topic", "file"),
-                        "Where events go that say who did what: topic (__millrace_audit), file, or both. Empty: there are none,"
-                                + " unless audit.file names a file."),
+                        "The destinations of the audit log: topic (__millrace_audit), file, or both. If empty, the" + " audit log is disabled unless audit.file is set."),
                 broker(
                         "audit.file",
                         STRING,
                         "",
                         any(),
-                        "File of events, one JSON object a line, for its owner alone. Empty: audit/events.json in the first of"
-                                + " log.dirs."),
+                        "The path of the audit log file, which has one JSON object per line and is accessible only to" + " its owner. If empty, audit/events.json in the first log directory is used."),
                 broker(
                         "audit.file.max.bytes",
                         LONG,
                         "104857600",
                         atLeast(1 << 16),
-                        "Size after which the file of events becomes FILE.1, and a new one begins."),
+                        "The size at which the audit log file is rotated to FILE.1."),
                 broker(
                         "audit.file.max.count",
                         INT,
                         "10",
                         between(1, 1_000),
-                        "Older files of events that are kept; the oldest one is deleted."),
+                        "The maximum number of rotated audit log files to keep. The oldest file is deleted first."),
                 broker(
                         "audit.events",
                         LIST,
                         "management,authenticate,admin",
                         someOfInAnyCase("management", "authenticate", "admin", "produce", "consume", "describe"),
-                        "What is worth an event: changes of topics, configs and groups (management), logins (authenticate), changes of"
-                                + " users, rules, quotas and nodes (admin), produce, consume, describe. Refusals always are."),
+                        "The event categories to log: management (changes to topics, configs and groups)," + " authenticate (authentication attempts), admin (changes to users, ACLs, quotas and brokers)," + " produce, consume and describe. Denied requests are always logged."),
                 broker(
                         "audit.exclude.principals",
                         STRING,
                         "",
                         AccessKeys.PRINCIPALS,
-                        "Of whom only refusals are worth an event: principals such as User:ann;User:bob."),
+                        "The principals to exclude from the audit log, for example User:ann;User:bob. Their denied" + " requests are still logged."),
                 broker(
                         "audit.required",
                         BOOLEAN,
                         "false",
                         any(),
-                        "Whether changes are refused while their events cannot be written. Records are taken nevertheless."));
+                        "Whether to reject changes while their audit events cannot be written. Produce requests are" + " still accepted."));
     }
 }

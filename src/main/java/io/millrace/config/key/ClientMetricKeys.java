@@ -16,20 +16,18 @@ final class ClientMetricKeys {
                         INT,
                         "300000",
                         ValueRule.between(100, 3_600_000),
-                        "How often clients send their figures."),
+                        "The interval at which clients push their metrics."),
                 ConfigKey.group(
                         "metrics",
                         LIST,
                         "",
                         ValueRule.any(),
-                        "Beginnings of the names of the figures that are wanted, such as org.apache.kafka.producer.; * for all."),
+                        "The name prefixes of the client metrics to collect, for example org.apache.kafka.producer.;" + " use * for all metrics."),
                 ConfigKey.group(
                         "match",
                         LIST,
                         "",
                         ValueRule.clientMatch(),
-                        "Which clients are meant, as NAME=REGULAR EXPRESSION; all of these must fit. Names: client_id,"
-                                + " client_instance_id, client_software_name, client_software_version, client_source_address,"
-                                + " client_source_port."));
+                        "The clients that the subscription applies to, as NAME=REGEX pairs that must all match. NAME" + " is client_id, client_instance_id, client_software_name, client_software_version," + " client_source_address or client_source_port."));
     }
 }

@@ -24,104 +24,94 @@ final class ClusterKeys {
                                 LIST,
                                 "",
                                 any(),
-                                "Addresses on which the nodes of the cluster talk to each other: host:port, separated by "
-                                        + "commas, the same list on every node. Unset: a node of its own.")
+                                "The cluster addresses of the brokers, as a comma-separated list of host:port pairs. Use the" + " same list on every broker. If not set, the broker runs standalone.")
                         .unset(),
-                broker("cluster.name", STRING, "millrace", any(), "Nodes of different names do not join each other."),
+                broker("cluster.name", STRING, "millrace", any(), "The name of the cluster. Brokers with different cluster names do not join each other."),
                 broker(
                                 "cluster.listen",
                                 STRING,
                                 "",
                                 any(),
-                                "host:port on which this node talks to the others. Unset: the first of the addresses in "
-                                        + "cluster that is of this machine and free.")
+                                "The host:port that this broker binds to for cluster membership traffic. If not set, the" + " broker uses the first address in the cluster config that is local and not in use.")
                         .unset(),
                 broker(
                         "replication.port",
                         INT,
                         "0",
                         between(0, 65_535),
-                        "Port on which this node gives other nodes the records they copy, on the host of its cluster "
-                                + "address. 0: any that is free."),
+                        "The port on which this broker serves replication requests from followers, on the host of its" + " cluster address. If 0, a free port is chosen."),
                 broker(
                         "cluster.messages.port",
                         INT,
                         "0",
                         between(0, 65_535),
-                        "Port on which this node takes the messages of other nodes, on the host of its cluster address. "
-                                + "0: any that is free."),
+                        "The port on which this broker receives inter-broker messages, on the host of its cluster" + " address. If 0, a free port is chosen."),
                 broker(
                                 "cluster.config",
                                 STRING,
                                 "",
                                 any(),
-                                "Hazelcast's own settings (xml or yaml), for discovery other than by a list of addresses.")
+                                "The path of a Hazelcast configuration file (XML or YAML), for discovery mechanisms other" + " than a static address list.")
                         .unset(),
                 broker(
                                 "cluster.ca",
                                 STRING,
                                 "",
                                 any(),
-                                "PEM file that 'millrace cluster ca' writes, the same on every node: only who has it is a node, "
-                                        + "and all that nodes say to each other is encrypted. Unset: the ports between "
-                                        + "nodes are open.")
+                                "The PEM file created by 'millrace cluster ca', which must be the same on every broker. It" + " enables mutual TLS between brokers, so only brokers that have the file can join. If not" + " set, the inter-broker ports are unauthenticated.")
                         .unset(),
                 broker(
                         "cluster.ca.mode",
                         STRING,
                         "required",
                         oneOfInAnyCase("required", "optional"),
-                        "optional lets nodes without cluster.ca in, for as long as a running cluster gets the file node by "
-                                + "node."),
+                        "Whether inter-broker mutual TLS is required. Use optional to accept brokers without" + " cluster.ca while you enable it with a rolling restart."),
                 broker(
                                 "node.draining",
                                 BOOLEAN,
                                 "false",
                                 any(),
-                                "Whether a node gives its partitions to others and gets no new ones; set for one node "
-                                        + "while it runs.")
+                                "Whether the broker is being drained: its replicas are moved to other brokers and it is" + " assigned no new ones. Set it dynamically for a single broker.")
                         .dynamic(),
                 broker(
                                 "leader.replication.throttled.rate",
                                 LONG,
                                 "9223372036854775807",
                                 atLeast(1),
-                                "Bytes a second that a node sends to replicas out of sync that"
-                                        + " leader.replication.throttled.replicas of their topics names.")
+                                "The maximum rate, in bytes per second, at which a leader sends data to out-of-sync replicas." + " It applies to the replicas listed in the topic config" + " leader.replication.throttled.replicas.")
                         .dynamic(),
                 broker(
                                 "follower.replication.throttled.rate",
                                 LONG,
                                 "9223372036854775807",
                                 atLeast(1),
-                                "Bytes a second that a node copies into replicas out of sync that"
-                                        + " follower.replication.throttled.replicas of their topics names.")
+                                "The maximum rate, in bytes per second, at which a broker fetches data for its out-of-sync" + " replicas. It applies to the replicas listed in the topic config" + " follower.replication.throttled.replicas.")
                         .dynamic(),
                 broker(
                                 "replica.alter.log.dirs.io.max.bytes.per.second",
                                 LONG,
                                 "9223372036854775807",
                                 atLeast(1),
-                                "Bytes a second at which replicas move between the log directories of a node.")
+                                "The maximum rate, in bytes per second, at which replicas are moved between the log" + " directories of a broker.")
                         .dynamic(),
                 broker(
                                 "auto.leader.rebalance.enable",
                                 BOOLEAN,
                                 "true",
                                 any(),
-                                "Whether leadership goes back to the first replica by itself.")
+                                "Whether leadership is automatically moved back to the preferred replica.")
                         .dynamic(),
                 broker(
                         "leader.imbalance.check.interval.seconds",
                         LONG,
                         "300",
                         atLeast(1),
-                        "How often leadership is looked at for that."),
+                        "The interval at which the controller checks for leader imbalance."),
                 broker(
                         "leader.imbalance.per.broker.percentage",
                         INT,
                         "10",
                         between(0, 100),
-                        "Part of the partitions a node should lead that others may lead before it gets them back."));
+                        "The maximum percentage of a broker's preferred partitions that other brokers can lead before" + " leadership is moved back to it."));
     }
 }

@@ -15,24 +15,22 @@ final class ClusterTlsKeys {
         return List.of(
                 text(
                         "cluster.tls.keystore.location",
-                        "Instead of cluster.ca: file with the private key and the certificates by which other nodes know this one:"
-                                + " JKS, PKCS12 or PEM. A file that changes is in force for new connections within 10 seconds."),
+                        "The keystore (JKS, PKCS12 or PEM) with this broker's private key and certificate chain for" + " inter-broker mutual TLS, as an alternative to cluster.ca. A changed file is reloaded within" + " 10 seconds and applies to new connections."),
                 secret(
                         "cluster.tls.keystore.password",
-                        "Password of cluster.tls.keystore.location; a PEM file has none."),
-                secret("cluster.tls.key.password", "Password of the private key; unset: that of the file."),
-                secret("cluster.tls.keystore.key", "The private key itself as PEM text, instead of a file."),
+                        "The password for cluster.tls.keystore.location. It is not used for PEM files."),
+                secret("cluster.tls.key.password", "The password for the private key. If not set, the keystore password is used."),
+                secret("cluster.tls.keystore.key", "The private key in PEM format, as an alternative to a keystore file."),
                 secret(
                         "cluster.tls.keystore.certificate.chain",
-                        "The certificates of cluster.tls.keystore.key as PEM text."),
+                        "The certificate chain for cluster.tls.keystore.key, in PEM format."),
                 text(
                         "cluster.tls.truststore.location",
-                        "File with the certificates of the authorities that vouch for nodes: JKS, PKCS12 or PEM. Whoever has a"
-                                + " certificate of one of them is a node, so they must sign for nobody else."),
+                        "The truststore (JKS, PKCS12 or PEM) with the CA certificates for inter-broker mutual TLS." + " Use a dedicated CA, because any certificate that it signs can join the cluster."),
                 secret(
                         "cluster.tls.truststore.password",
-                        "Password of cluster.tls.truststore.location; a PEM file has none."),
-                secret("cluster.tls.truststore.certificates", "Those certificates themselves as PEM text."));
+                        "The password for cluster.tls.truststore.location. It is not used for PEM files."),
+                secret("cluster.tls.truststore.certificates", "The trusted CA certificates in PEM format, as an alternative to a truststore file."));
     }
 
     private static ConfigKey text(String name, String documentation) {

@@ -19,13 +19,13 @@ public enum ConfigType {
             };
         }
     },
-    INT("a whole number between -2147483648 and 2147483647") {
+    INT("an integer between -2147483648 and 2147483647") {
         @Override
         Object read(String text) {
             return Integer.valueOf(text);
         }
     },
-    LONG("a whole number") {
+    LONG("an integer") {
         @Override
         Object read(String text) {
             return Long.valueOf(text);
@@ -109,11 +109,8 @@ public enum ConfigType {
         }
         return switch (this) {
             case INT ->
-                "a whole number "
-                        + (allowed.startsWith(AT_LEAST)
-                                ? "between " + allowed.substring(AT_LEAST.length()) + " and " + Integer.MAX_VALUE
-                                : allowed);
-            case LONG -> "a whole number " + allowed.replace(AT_LEAST, "of " + AT_LEAST);
+                "an integer " + (allowed.startsWith(AT_LEAST) ? "between " + allowed.substring(AT_LEAST.length()) + " and " + Integer.MAX_VALUE : allowed);
+            case LONG -> "an integer " + allowed.replace(AT_LEAST, "of " + AT_LEAST);
             case DOUBLE -> "a number " + allowed.replace(AT_LEAST, "of " + AT_LEAST);
             default -> allowed;
         };

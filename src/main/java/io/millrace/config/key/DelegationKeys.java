@@ -19,8 +19,7 @@ final class DelegationKeys {
                                 PASSWORD,
                                 "",
                                 any(),
-                                "Key from which the secrets of delegation tokens are made; the same on all nodes. Unset: there are"
-                                        + " no delegation tokens.")
+                                "The secret key from which the HMACs of delegation tokens are derived. It must be the same on" + " all brokers. If not set, delegation tokens are disabled.")
                         .unset()
                         .confidential(),
                 broker(
@@ -28,18 +27,18 @@ final class DelegationKeys {
                         LONG,
                         "604800000",
                         atLeast(1),
-                        "Time after which a delegation token cannot be renewed any more."),
+                        "The maximum lifetime of a delegation token, after which it can no longer be renewed."),
                 broker(
                         "delegation.token.expiry.time.ms",
                         LONG,
                         "86400000",
                         atLeast(1),
-                        "Time that a delegation token counts until it is renewed."),
+                        "The time after which a delegation token expires unless it is renewed."),
                 broker(
                         "delegation.token.expiry.check.interval.ms",
                         LONG,
                         "3600000",
                         atLeast(1),
-                        "How often delegation tokens that have expired are removed."));
+                        "The interval at which expired delegation tokens are removed."));
     }
 }

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 
 /** Definitions of the keys that a single group may have of its own: all of Kafka's, for groups of every type. */
 final class GroupOverrideKeys {
-    private static final String INTERNAL = "Internal to Kafka; no effect.";
+    private static final String INTERNAL = "An internal Kafka config that has no effect.";
 
     private GroupOverrideKeys() {}
 
@@ -31,70 +31,70 @@ final class GroupOverrideKeys {
                         "consumer.session.timeout.ms",
                         "45000",
                         1,
-                        "How long a member of the group may be silent, in the consumer protocol."),
+                        "The time without a heartbeat after which a member is removed from the group, with the" + " consumer protocol."),
                 ofNode(
                         "consumer.heartbeat.interval.ms",
                         "5000",
                         1,
-                        "How often members of the group are told to heartbeat, in the consumer protocol."),
+                        "The heartbeat interval for members of the group, with the consumer protocol."),
                 ofNode(
                         "consumer.assignment.interval.ms",
                         "0",
                         0,
-                        "Least time between two assignments of the group, in the consumer protocol."));
+                        "The minimum time between assignment updates for the group, with the consumer protocol."));
     }
 
     private static List<ConfigKey> share() {
         return List.of(
-                ofNode("share.session.timeout.ms", "45000", 1, "How long a share consumer may be silent."),
-                ofNode("share.heartbeat.interval.ms", "5000", 1, "How often share consumers are told to heartbeat."),
+                ofNode("share.session.timeout.ms", "45000", 1, "The time without a heartbeat after which a member is removed from the share group."),
+                ofNode("share.heartbeat.interval.ms", "5000", 1, "The heartbeat interval for members of the share group."),
                 ofNode(
                         "share.assignment.interval.ms",
                         "1000",
                         0,
-                        "Least time between two assignments of a share group."),
+                        "The minimum time between assignment updates for the share group."),
                 ofNode(
                         "share.record.lock.duration.ms",
                         "30000",
                         1000,
-                        "How long a record belongs to the consumer that it was delivered to."),
-                ofNode("share.delivery.count.limit", "5", 2, "How often a record is delivered before it is given up."),
+                        "The time for which a delivered record is locked to the consumer that acquired it."),
+                ofNode("share.delivery.count.limit", "5", 2, "The maximum number of times that a record is delivered before it is treated as rejected."),
                 ofNode(
                         "share.partition.max.record.locks",
                         "2000",
                         100,
-                        "Records of one partition that consumers may have at the same time."),
+                        "The maximum number of records per partition that the group's consumers can have acquired at" + " the same time."),
                 group(
                         "share.auto.offset.reset",
                         STRING,
                         "latest",
                         ValueRule.offsetReset(),
-                        "Where a new share group begins: earliest, latest, or by_duration:PT1H for an hour back."),
+                        "The start offset of a new share group: earliest, latest, or by_duration with an ISO 8601" + " duration, such as by_duration:PT1H for one hour ago."),
                 group(
                         "share.isolation.level",
                         STRING,
                         "read_uncommitted",
                         oneOf("read_committed", "read_uncommitted"),
-                        "Whether a share group gets records of transactions that are open or aborted."),
+                        "Whether the share group receives records of open and aborted transactions (read_uncommitted)" + " or not (read_committed)."),
                 group(
                         "share.renew.acknowledge.enable",
                         BOOLEAN,
                         "true",
                         any(),
-                        "Whether consumers may keep a record for longer by renewing it."),
+                        "Whether consumers can extend the acquisition lock of a record with a renew acknowledgement."),
                 group(
                         "share.retry.backoff.ms",
                         INT,
                         "0",
                         atLeast(0),
-                        "How long a record rests that a consumer has released, before it is delivered again."),
+                        "The backoff before a released record is redelivered."),
                 group(
                         "share.retry.backoff.multiplier",
                         INT,
                         "2",
                         atLeast(1),
-                        "How many times longer it rests after each further delivery."),
-                group("share.retry.backoff.max.ms", INT, "60000", atLeast(0), "Longest rest of a released record."));
+                        "The factor by which the backoff grows with each further delivery attempt."),
+                group("share.retry.backoff.max.ms", INT, "60000", atLeast(0), "The maximum backoff before a released record is redelivered."));
     }
 
     private static List<ConfigKey> deadLetters() {
@@ -104,59 +104,57 @@ final class GroupOverrideKeys {
                         STRING,
                         "",
                         ValueRule.notInternalTopic(),
-                        "Topic for the records that the group gives up; none when empty. It must have"
-                                + " errors.deadletterqueue.group.enable=true."),
+                        "The dead-letter queue (DLQ) topic for the group's failed records. The topic must have" + " errors.deadletterqueue.group.enable=true. If empty, the group has no DLQ."),
                 group(
                         "errors.deadletterqueue.copy.record.enable",
                         BOOLEAN,
                         "true",
                         any(),
-                        "Whether a dead letter has the key, value and headers of its record, or only says where that is."),
+                        "Whether a DLQ record contains the key, value and headers of the original record. If false," + " it contains only the location of the original."),
                 group(
                         "share.deadletter.max.per.minute",
                         INT,
                         "1000",
                         atLeast(1),
-                        "Records that a share group may give up in a minute on one node. More mean that something they need"
-                                + " is down: they rest for share.retry.backoff.max.ms and get another chance."));
+                        "The maximum number of records that a share group can send to the DLQ per minute on each" + " broker. Above this rate, the broker assumes that a downstream dependency is down: further" + " records back off for share.retry.backoff.max.ms and get another delivery attempt."));
     }
 
     private static List<ConfigKey> streams() {
         return List.of(
-                ofNode("streams.session.timeout.ms", "45000", 1, "How long a member of a streams group may be silent."),
+                ofNode("streams.session.timeout.ms", "45000", 1, "The time without a heartbeat after which a member is removed from the streams group."),
                 ofNode(
                         "streams.heartbeat.interval.ms",
                         "5000",
                         1,
-                        "How often members of a streams group are told to heartbeat."),
+                        "The heartbeat interval for members of the streams group."),
                 ofNode(
                         "streams.assignment.interval.ms",
                         "1000",
                         0,
-                        "Least time between two assignments of a streams group."),
+                        "The minimum time between assignment updates for the streams group."),
                 ofNode(
                         "streams.num.standby.replicas",
                         "0",
                         0,
-                        "Copies of the state of each task, on other instances of the application."),
+                        "The number of standby replicas of each task's state on other instances of the application."),
                 ofNode(
                         "streams.initial.rebalance.delay.ms",
                         "3000",
                         0,
-                        "Longest time that a new streams group waits for more members."),
+                        "The maximum time that a new streams group waits for more members before its first assignment."),
                 ofNode(
                         "streams.initial.rebalance.quiet.ms",
                         "300",
                         0,
-                        "A new streams group waits no longer once nobody has joined for so long."),
+                        "The initial rebalance delay ends early when no member has joined for this time."),
                 group(
                                 "streams.rack.aware.assignment.tags",
                                 LIST,
                                 "",
                                 ValueRule.distinctNames(),
-                                "Client tags over whose values copies of states are spread.")
+                                "The client tags used for rack-aware placement of standby replicas.")
                         .fallsBackTo("group.streams.rack.aware.assignment.tags"),
-                group("streams.assignor.name", STRING, "sticky", oneOf("sticky"), "How tasks are assigned.")
+                group("streams.assignor.name", STRING, "sticky", oneOf("sticky"), "The task assignor of the streams group.")
                         .fallsBackTo("group.streams.assignors"));
     }
 
@@ -171,14 +169,14 @@ final class GroupOverrideKeys {
                         .concealed(),
                 group("streams.num.warmup.replicas", INT, "2", atLeast(0), INTERNAL)
                         .concealed(),
-                group("streams.acceptable.recovery.lag", LONG, "10000", atLeast(0), "Told to the members, as in Kafka.")
+                group("streams.acceptable.recovery.lag", LONG, "10000", atLeast(0), "The acceptable recovery lag that is sent to the group's members, as in Kafka.")
                         .concealed(),
                 group(
                                 "streams.task.offset.interval.ms",
                                 INT,
                                 "60000",
                                 atLeast(15_000),
-                                "How often members say how far their copies of states are.")
+                                "The interval at which members report the offsets of their tasks' state stores.")
                         .concealed());
     }
 

@@ -19,8 +19,7 @@ final class HeapKeys {
                         LONG,
                         "-1",
                         atLeast(-1),
-                        "Maximum heap for %s on this broker; -1: %d %% of the heap."
-                                .formatted(use.description(), use.defaultPercent())))
+                        "The maximum heap that this broker uses for %s. If -1, the limit is %d%% of the heap.".formatted(use.description(), use.defaultPercent())))
                 .toList();
     }
 }

@@ -22,103 +22,93 @@ final class HttpKeys {
                         STRING,
                         "127.0.0.1",
                         any(),
-                        "Address of the HTTP server; empty means every interface. Where other machines reach it, set http.tls and"
-                                + " http.login, or everybody may read and change everything."),
+                        "The address that the HTTP server binds to. If empty, it binds to all interfaces. If it is" + " reachable from the network, enable http.tls and http.login, because otherwise any client" + " can read and change all data."),
                 broker(
                         "http.allowed.hosts",
                         LIST,
                         "",
                         any(),
-                        "Names under which browsers may reach the HTTP server while it listens on a loopback address,"
-                                + " beside localhost and addresses: those of a proxy in front of it. Keeps other sites"
-                                + " from reaching it by a name that they let point to this machine."),
+                        "The host names that the HTTP server accepts while it is bound to a loopback address, in" + " addition to localhost and IP addresses. Add the name of a reverse proxy here. This check" + " protects against DNS rebinding attacks."),
                 broker(
                         "http.port",
                         INT,
                         "8080",
                         between(-1, 65_535),
-                        "Port of the HTTP server: 0 lets the system choose, -1 means no HTTP server."),
+                        "The port of the HTTP server. If 0, a free port is chosen. If -1, the HTTP server is disabled."),
                 broker(
                         "schema.registry.port",
                         INT,
                         "-1",
                         between(-1, 65_535),
-                        "A second port of the HTTP server, for clients of a schema registry that expect one of its own, mostly at 8081."
-                                + " -1: there is none, and they use http.port, which answers them too."),
+                        "An additional HTTP port for schema registry clients that expect a dedicated port, usually" + " 8081. If -1, it is disabled. The schema registry is also available on http.port."),
                 broker(
                                 "http.tls",
                                 BOOLEAN,
                                 "",
                                 any(),
-                                "Whether HTTP is served over TLS, with the keys of ssl.*; where HTTP needs others,"
-                                        + " they are http.ssl.keystore.location and so on. Unset: true where there is such"
-                                        + " a key for HTTP alone.")
+                                "Whether the HTTP server uses TLS. It uses the ssl.* configs, which you can override with the" + " http. prefix, as in http.ssl.keystore.location. If not set, TLS is enabled when HTTP has" + " its own keystore.")
                         .unset(),
                 broker(
                         "http.login",
                         BOOLEAN,
                         "false",
                         any(),
-                        "Whether HTTP is only for users of the cluster (millrace user create), by name and password (Basic), by"
-                                + " a token of an issuer (Bearer, see sasl.oauthbearer.jwks.endpoint.url), or by a certificate where ssl.client.auth asks for one. Health is told to everybody."),
-                broker("http.instances", INT, "2", between(1, 64), "Event loops that serve HTTP."),
+                        "Whether HTTP requests require authentication: HTTP Basic with the credentials of a user" + " ('millrace user create'), an OAuth bearer token (see sasl.oauthbearer.jwks.endpoint.url)," + " or a client certificate if ssl.client.auth requests one. Health checks never require" + " authentication."),
+                broker("http.instances", INT, "2", between(1, 64), "The number of event loops that serve HTTP requests."),
                 broker(
                         "http.read.only",
                         BOOLEAN,
                         "false",
                         any(),
-                        "Whether everything that changes something is refused over HTTP: records, topics, configs, "
-                                + "groups."),
+                        "Whether to reject all HTTP requests that change records, topics, configs, groups or any" + " other state."),
                 broker(
                         "http.max.body.bytes",
                         INT,
                         "8388608",
                         between(1024, 268_435_456),
-                        "Largest body of an HTTP request that is not a stream of lines."),
+                        "The maximum size of an HTTP request body. It does not apply to newline-delimited streams."),
                 broker(
                         "http.max.buffered.bytes",
                         INT,
                         "67108864",
                         between(1024, Integer.MAX_VALUE),
-                        "Bytes that HTTP requests and consumers may hold on this node together; beyond it requests are "
-                                + "answered with 503."),
+                        "The maximum number of bytes that all HTTP requests and HTTP consumers can buffer on this" + " broker. Above this limit, requests receive status 503."),
                 broker(
                         "http.consumers.max",
                         INT,
                         "1000",
                         between(0, 100_000),
-                        "Consumer instances that HTTP clients may have on this node at a time."),
+                        "The maximum number of HTTP consumer instances on this broker."),
                 broker(
                         "http.consumer.timeout.ms",
                         INT,
                         "300000",
                         between(1_000, 86_400_000),
-                        "Time without a request after which an HTTP consumer is closed."),
+                        "The time without a request after which an HTTP consumer instance is closed."),
                 broker(
                                 "console.clusters",
                                 LIST,
                                 "",
                                 namedAddresses(),
-                                "Consoles of other clusters, such as staging=https://staging.example.org:8080: this one has"
-                                        + " links to them.")
+                                "The consoles of other clusters that this console links to, for example" + " staging=https://staging.example.org:8080.")
                         .dynamic(),
                 broker(
                         "http.searches.max",
                         INT,
                         "8",
                         between(0, 1_000),
-                        "Searches for records that HTTP clients may run on this node at a time."),
+                        "The maximum number of concurrent record searches over HTTP on this broker."),
                 broker(
                         "http.metrics.partitions",
                         INT,
                         "20",
                         between(0, 100_000),
-                        "Partitions with series of their own in /metrics: those with the most traffic. 0 means none."),
+                        "The number of partitions for which /metrics exports per-partition series. The busiest" + " partitions are selected. If 0, none are exported."),
                 broker(
                         "http.metrics.open",
                         BOOLEAN,
                         "false",
                         any(),
-                        "Whether /metrics is answered without a login and without a right, for scrapers that have none."));
+                        "Whether /metrics can be scraped without authentication and authorization."));
     }
 }

@@ -13,24 +13,24 @@ import java.util.Optional;
 record KafkaFeatures(String reason, List<String> names) {
     private static final List<KafkaFeatures> ALL = List.of(
             new KafkaFeatures(
-                    "a node asks no issuer for tokens of its own", List.of("sasl.login.", "sasl.oauthbearer.")),
+                    "the broker does not request OAuth tokens for itself", List.of("sasl.login.", "sasl.oauthbearer.")),
             new KafkaFeatures(
-                    "there is no such way to log in",
+                    "this authentication method is not supported",
                     List.of(
                             "connection.failed.authentication.delay.ms",
                             "connections.max.reauth.ms",
                             "principal.builder.class",
                             "sasl.")),
-            new KafkaFeatures("clients are let in when the node is ready", List.of("early.start.listeners")),
-            new KafkaFeatures("no passwords are kept in ZooKeeper", List.of("password.encoder.")),
+            new KafkaFeatures("listeners accept clients once the broker is ready", List.of("early.start.listeners")),
+            new KafkaFeatures("passwords are not stored in ZooKeeper", List.of("password.encoder.")),
             new KafkaFeatures(
-                    "BoringSSL or the JDK's own provider does the work", List.of("security.providers", "ssl.")),
-            new KafkaFeatures("it is not a key that one listener may have for itself", List.of("listener.name.")),
+                    "TLS is provided by BoringSSL or the JDK's default provider", List.of("security.providers", "ssl.")),
+            new KafkaFeatures("this config cannot be overridden per listener", List.of("listener.name.")),
             new KafkaFeatures(
-                    "tiered storage works without it",
+                    "tiered storage does not need it",
                     List.of("follower.fetch.last.tiered.offset.enable", "remote.", "rlmm.config.", "rsm.config.")),
             new KafkaFeatures(
-                    "share groups have one assignor, and this is done when it is due",
+                    "share groups have a single assignor, and background work runs on demand",
                     List.of(
                             "group.share.assignors",
                             "share.coordinator.append.linger.ms",
@@ -40,10 +40,10 @@ record KafkaFeatures(String reason, List<String> names) {
                             "share.coordinator.state.topic.prune.interval.ms",
                             "share.fetch.")),
             new KafkaFeatures(
-                    "topologies are described by what the members say of them",
+                    "topology descriptions are built from what the members report",
                     List.of("group.streams.topology.description.plugin.class")),
             new KafkaFeatures(
-                    "classes of Kafka's are not loaded",
+                    "Kafka plugin classes are not supported",
                     List.of(
                             "alter.config.policy.class.name",
                             "client.quota.callback.class",
@@ -52,13 +52,13 @@ record KafkaFeatures(String reason, List<String> names) {
                             "create.topic.policy.class.name",
                             "group.consumer.assignors")),
             new KafkaFeatures(
-                    "there is no such switch",
+                    "this option is not supported",
                     List.of(
                             "cordoned.log.dirs",
                             "group.coordinator.rebalance.protocols",
                             "transaction.two.phase.commit.enable")),
             new KafkaFeatures(
-                    "it is internal to Kafka",
+                    "it is an internal Kafka config",
                     List.of(
                             "controller.performance.",
                             "group.consumer.assignor.offload.enable",
@@ -74,7 +74,7 @@ record KafkaFeatures(String reason, List<String> names) {
                             "unclean.leader.election.interval.ms",
                             "unstable.")),
             new KafkaFeatures(
-                    "Kafka has given it up",
+                    "it has been removed from Kafka",
                     List.of(
                             "broker.id.generation.enable",
                             "control.plane.listener.name",

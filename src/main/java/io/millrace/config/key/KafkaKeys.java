@@ -10,16 +10,16 @@ import java.util.stream.Stream;
  * or environment and lists them as Kafka does, but they have no effect.
  */
 public final class KafkaKeys {
-    private static final String NO_EFFECT = "Has no effect here: ";
+    private static final String NO_EFFECT = "Has no effect in Millrace: ";
 
-    private static final String THREADS = "event loops, owners of partitions and their pools do this work";
+    private static final String THREADS = "this work runs on event loops, partition owners and their thread pools";
     private static final String QUORUM =
-            "nodes find each other by the key cluster and keep the metadata themselves, without controllers apart";
-    private static final String COPYING = "followers copy at their own pace, in chunks of fixed size";
-    private static final String UNHURRIED = "this is done when it is due, not at such an interval";
-    private static final String METRICS = "figures are served at /metrics, and Kafka's classes are not loaded";
-    private static final String LIMITS = "there is no such limit";
-    private static final String ONE_ASSIGNOR = "streams groups have one assignor";
+            "brokers discover each other through the cluster config and form the metadata quorum without" + " separate controllers";
+    private static final String COPYING = "followers replicate at their own rate, in fixed-size chunks";
+    private static final String UNHURRIED = "this work runs on demand, not at a configured interval";
+    private static final String METRICS = "metrics are exported at /metrics, and Kafka metrics reporters are not supported";
+    private static final String LIMITS = "this limit is not supported";
+    private static final String ONE_ASSIGNOR = "streams groups have a single assignor";
 
     private static final List<Machinery> ALL = List.of(
             new Machinery(THREADS, """
@@ -115,7 +115,7 @@ public final class KafkaKeys {
             new Machinery(ONE_ASSIGNOR, """
                 group.streams.assignors LIST sticky
                 """),
-            new Machinery("there is no Kerberos", """
+            new Machinery("Kerberos is not supported", """
                 sasl.kerberos.kinit.cmd STRING /usr/bin/kinit
                 sasl.kerberos.min.time.before.relogin LONG 60000
                 sasl.kerberos.ticket.renew.jitter DOUBLE 0.05

@@ -30,7 +30,7 @@ final class LogKeys {
                         topicKey.type(),
                         topicKey.defaultValue().orElse(""),
                         topicKey.rule(),
-                        topicKey.documentation() + " For topics that do not set " + topicKey.name() + ".")
+                        topicKey.documentation() + " This is the default for the topic config " + topicKey.name() + ".")
                 .dynamic();
         List<ConfigKey.Synonym> coarser =
                 topicKey.synonyms().subList(1, topicKey.synonyms().size());
@@ -46,74 +46,71 @@ final class LogKeys {
 
     private static List<ConfigKey> own() {
         return List.of(
-                broker("log.roll.hours", INT, "168", atLeast(1), "As log.roll.ms in hours, when that is not set."),
+                broker("log.roll.hours", INT, "168", atLeast(1), "The maximum age of the active segment, in hours. It is used only if log.roll.ms is not set."),
                 broker(
                         "log.roll.jitter.hours",
                         INT,
                         "0",
                         atLeast(0),
-                        "As log.roll.jitter.ms in hours, when that is not set."),
+                        "The maximum segment roll jitter, in hours. It is used only if log.roll.jitter.ms is not set."),
                 broker(
                                 "log.retention.minutes",
                                 INT,
                                 "0",
                                 any(),
-                                "As log.retention.ms in minutes, when that is not set.")
+                                "The retention time in minutes. It is used only if log.retention.ms is not set.")
                         .unset()
                         .fallsBackTo("log.retention.hours", 60),
-                broker("log.retention.hours", INT, "168", any(), "As log.retention.ms in hours, when neither is set."),
+                broker("log.retention.hours", INT, "168", any(), "The retention time in hours. It is used only if neither log.retention.ms nor" + " log.retention.minutes is set."),
                 broker(
                         "log.retention.check.interval.ms",
                         LONG,
                         "300000",
                         atLeast(1),
-                        "How often retention is applied."),
+                        "The interval at which the broker checks for segments that have exceeded their retention."),
                 broker(
                         "log.flush.offset.checkpoint.interval.ms",
                         INT,
                         "5000",
                         atLeast(1),
-                        "How often recovery points, log start offsets and high watermarks are written down."),
+                        "The interval at which recovery points, log start offsets and high watermarks are checkpointed."),
                 broker(
                                 "disk.min.free.bytes",
                                 LONG,
                                 "0",
                                 atLeast(0),
-                                "Room that producers leave free on the disk of each log directory, for everything else that must be"
-                                        + " written. Below twice as much they are slowed down, below it refused; 0: they may fill the"
-                                        + " disk.")
+                                "The free space to reserve on the disk of each log directory for writes other than produce" + " requests. Producers are throttled below twice this value, and rejected below this value. If" + " 0, producers can fill the disk.")
                         .dynamic(),
                 broker(
                         "log.scrub.interval.ms",
                         LONG,
                         "604800000",
                         atLeast(60_000),
-                        "How often all records are read again to find those that the disk has damaged. Records that were"
-                                + " there when the node started are read once soon after."),
+                        "The interval at which a background scan reads all records to detect corruption. Records that" + " existed at startup are scanned once shortly after it."),
                 broker(
                         "log.scrub.bytes.per.second",
                         LONG,
                         "50000000",
                         atLeast(1_000_000),
-                        "How fast records are read again to find damage."),
+                        "The maximum read rate of the background corruption scan, in bytes per second."),
                 broker(
                         "producer.id.expiration.ms",
                         INT,
                         "86400000",
                         atLeast(1),
-                        "Time after which a partition forgets an idle producer."),
+                        "The time after which a partition expires the state of an idle producer ID."),
                 broker(
                                 "producer.id.expiration.check.interval.ms",
                                 INT,
                                 "600000",
                                 atLeast(1),
-                                "How often idle producers are looked for.")
+                                "The interval at which the broker checks for expired producer IDs.")
                         .concealed(),
                 broker(
                         "transactional.id.expiration.ms",
                         INT,
                         "604800000",
                         atLeast(1),
-                        "Time after which an idle transactional id is forgotten."));
+                        "The time after which an idle transactional ID expires."));
     }
 }

@@ -24,18 +24,14 @@ final class LoginKeys {
                                 LIST,
                                 "",
                                 any(),
-                                "How users log in on listeners of the protocols SASL_SSL and SASL_PLAINTEXT: SCRAM-SHA-512,"
-                                        + " SCRAM-SHA-256, PLAIN, and OAUTHBEARER where sasl.oauthbearer.jwks.endpoint.url is set."
-                                        + " Unset: all of these, but PLAIN and OAUTHBEARER only over TLS or on this machine.")
+                                "The SASL mechanisms enabled on SASL_SSL and SASL_PLAINTEXT listeners: SCRAM-SHA-512," + " SCRAM-SHA-256, PLAIN, and OAUTHBEARER if sasl.oauthbearer.jwks.endpoint.url is set. If not" + " set, all of them are enabled, but PLAIN and OAUTHBEARER only over TLS or from localhost.")
                         .unset(),
                 broker(
                                 "sasl.jaas.config",
                                 PASSWORD,
                                 "",
                                 any(),
-                                "Users of PLAIN beside those of the cluster (millrace user create), as in"
-                                        + " org.apache.kafka.common.security.plain.PlainLoginModule required"
-                                        + " user_ann=\"password\"; for a user ann.")
+                                "The JAAS configuration that defines SASL/PLAIN users in addition to those created with" + " 'millrace user create'. For example," + " org.apache.kafka.common.security.plain.PlainLoginModule required user_ann=\"password\";" + " defines the user ann.")
                         .unset()
                         .confidential(),
                 broker(
@@ -43,40 +39,37 @@ final class LoginKeys {
                         LONG,
                         "0",
                         atLeast(0),
-                        "Time after which clients have to log in again on a living connection; 0: never."),
+                        "The time after which a client must re-authenticate on an open connection. If 0," + " re-authentication is not required."),
                 broker(
                         "connection.failed.authentication.delay.ms",
                         INT,
                         "100",
                         between(0, 60_000),
-                        "Time that a refused login waits for its answer; doubled with each one from the same address, up to 5"
-                                + " seconds."),
+                        "The delay before the broker responds to a failed authentication. It doubles with each" + " failure from the same IP address, up to 5 seconds."),
                 broker(
                         "sasl.server.max.receive.size",
                         INT,
                         "524288",
                         atLeast(1024),
-                        "Largest message of somebody who has not logged in yet."),
+                        "The maximum size of a request from a client that has not yet authenticated."),
                 broker(
                         "security.open.acknowledged",
                         BOOLEAN,
                         "false",
                         any(),
-                        "Whether it is meant that other machines reach this node without a login. Until then the node says so"
-                                + " when it starts, at /ready and in the console."),
+                        "Whether the broker is intentionally reachable from the network without authentication. If" + " false, such a broker shows a warning at startup, at /ready and in the console."),
                 broker(
                                 "security.secrets.dir",
                                 STRING,
                                 "",
                                 any(),
-                                "Directory of the keys and the first login that the node has made for itself; set by"
-                                        + " millrace start --listen.")
+                                "The directory that holds the broker's generated TLS keys and initial credentials. It is set" + " by 'millrace start --listen'.")
                         .unset(),
                 broker(
                         "login.timeout.ms",
                         INT,
                         "10000",
                         between(100, 3_600_000),
-                        "Time in which a client has to be through TLS and its login."));
+                        "The maximum time for a client to complete the TLS handshake and authentication."));
     }
 }

@@ -17,7 +17,6 @@ final class MirrorKeys {
                         STRING,
                         "",
                         any(),
-                        "Directory with settings for links to other clusters, LINK.properties each: what stands there, such as a password, counts for"
-                                + " this node in the place of what the link says, and is not in the metadata. Empty: there are none."));
+                        "The directory with local configs for mirror links, one LINK.properties file per link. Its" + " values, such as passwords, override the link's configs on this broker and are not stored in" + " the cluster metadata. If empty, no local configs are read."));
     }
 }

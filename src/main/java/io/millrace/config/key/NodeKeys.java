@@ -22,96 +22,88 @@ public final class NodeKeys {
 
     static List<ConfigKey> all() {
         return List.of(
-                broker("node.id", INT, "1", atLeast(0), "Number of this node; different for every node of a cluster."),
+                broker("node.id", INT, "1", atLeast(0), "The node ID of this broker. It must be unique within the cluster."),
                 broker(
                         "listeners",
                         LIST,
                         "PLAINTEXT://127.0.0.1:9092",
                         any(),
-                        "Addresses on which Kafka clients are served: NAME://host:port, several separated by commas. "
-                                + "An empty host means every interface."),
+                        "The addresses on which the broker accepts Kafka clients, as a comma-separated list of" + " NAME://host:port. An empty host binds to all interfaces."),
                 broker(
                                 "advertised.listeners",
                                 LIST,
                                 "",
                                 any(),
-                                "Addresses told to clients, one for each listener name. Unset: the host that the "
-                                        + "listener names, or, if it is on every interface, the address on which "
-                                        + "the client reached this node.")
+                                "The addresses that are advertised to clients, one per listener name. If not set, the" + " listener's host is advertised. A listener that binds to all interfaces advertises the" + " address that the client connected to.")
                         .unset(),
-                broker("log.dirs", LIST, "data", any(), "Directories that hold the partitions, separated by commas."),
+                broker("log.dirs", LIST, "data", any(), "The comma-separated list of directories in which partition data is stored."),
                 broker(
                                 "metadata.log.dir",
                                 STRING,
                                 "",
                                 any(),
-                                "Where a Kafka whose directories are taken over kept its metadata log, when that was not "
-                                        + "one of log.dirs. For the day when it has them back, leader epochs that begin here are "
-                                        + "noted there.")
+                                "The directory of Kafka's metadata log, when the broker starts on Kafka's data directories" + " and that log is not in log.dirs. The broker records new leader epochs there so that you can" + " roll back to Kafka.")
                         .unset(),
-                broker("broker.rack", STRING, "", any(), "Rack or zone of this node, told to clients.")
+                broker("broker.rack", STRING, "", any(), "The rack or availability zone of this broker. It is reported to clients.")
                         .unset(),
                 broker(
                                 "replica.selector.class",
                                 STRING,
                                 LEADER,
                                 oneOf(LEADER, RACK_AWARE),
-                                "Where consumers read that say their rack (client.rack): at leaders, or at a replica in "
-                                        + "their rack where there is one in sync.")
+                                "The policy that selects the replica from which consumers with client.rack fetch: the leader," + " or an in-sync replica in the consumer's rack if there is one.")
                         .unset(),
                 broker(
                         "auto.create.topics.enable",
                         BOOLEAN,
                         "false",
                         any(),
-                        "Whether a topic is created when a client asks for one that does not exist."),
-                broker("delete.topic.enable", BOOLEAN, "true", any(), "Whether topics may be deleted."),
-                broker("num.partitions", INT, "1", atLeast(1), "Partitions of a topic created without a number."),
+                        "Whether a topic is created automatically when a client requests one that does not exist."),
+                broker("delete.topic.enable", BOOLEAN, "true", any(), "Whether topics can be deleted."),
+                broker("num.partitions", INT, "1", atLeast(1), "The number of partitions for topics that are created without a partition count."),
                 broker(
-                        "log.format",
+                        "logging.format",
                         STRING,
                         "text",
                         oneOf("text", "json"),
-                        "Form of this node's own log lines: text for people, json for programs."),
+                        "The format of the broker's application log: human-readable text, or one JSON object per line. The former name log.format is an alias."),
                 broker(
                         "default.replication.factor",
                         INT,
                         "1",
                         atLeast(1),
-                        "Replicas of a topic created without a number."),
+                        "The replication factor for topics that are created without one."),
                 broker(
                         "replica.lag.time.max.ms",
                         LONG,
                         "30000",
                         atLeast(1),
-                        "Time without catching up after which a follower is not in sync any more, and a leader whose"
-                                + " disk hangs asks for another one."),
+                        "The time after which a follower that has not caught up is removed from the ISR. A leader" + " whose disk I/O is stalled for this time resigns leadership."),
                 broker(
                         "num.network.threads",
                         INT,
                         "3",
                         between(1, 256),
-                        "Event loops that serve Kafka clients: instances of the Kafka server verticle."),
+                        "The number of event loops that serve Kafka clients."),
                 broker(
                                 "partition.instances",
                                 INT,
                                 "1",
                                 between(1, 256),
-                                "Owners that partitions are spread over: instances of the partition verticle. May be set "
-                                        + "for one node while it runs; partitions move without an error for clients.")
+                                "The number of partition owners, among which the broker's partitions are distributed. It can" + " be changed dynamically for a single broker. Partitions then move between owners without" + " client errors.")
                         .dynamic(),
                 broker(
                                 "quota.scope",
                                 STRING,
                                 "node",
                                 oneOf("node", "cluster"),
-                                "Whether each node lets a client use its whole quota, or all nodes of the cluster share it.")
+                                "Whether quotas are enforced separately on each broker (node) or shared by all brokers (cluster).")
                         .dynamic(),
                 broker(
                         "num.recovery.threads.per.data.dir",
                         INT,
                         "2",
                         between(1, 64),
-                        "Threads for each log directory that load logs at the start."));
+                        "The number of threads per log directory that load logs at startup."));
     }
 }

@@ -34,8 +34,8 @@ final class RemoteKeys {
                         BOOLEAN,
                         "false",
                         any(),
-                        "Whether topics may keep old segments in an object store (remote.storage.enable)."),
-                broker("remote.store.bucket", STRING, "", any(), "Bucket of the object store; it must exist.")
+                        "Whether tiered storage is enabled on the broker. Topics opt in with remote.storage.enable."),
+                broker("remote.store.bucket", STRING, "", any(), "The bucket for tiered storage. It must already exist.")
                         .unset()
                         .fallsBackTo(PLUGIN + "s3.bucket.name"),
                 broker(
@@ -43,11 +43,10 @@ final class RemoteKeys {
                                 STRING,
                                 "",
                                 any(),
-                                "Address of a store that speaks S3, such as https://storage.googleapis.com. Not set: AWS in"
-                                        + " remote.store.region.")
+                                "The endpoint of an S3-compatible object store, for example https://storage.googleapis.com." + " If not set, AWS S3 in remote.store.region is used.")
                         .unset()
                         .fallsBackTo(PLUGIN + "s3.endpoint.url"),
-                broker("remote.store.region", STRING, "us-east-1", any(), "Region of the bucket.")
+                broker("remote.store.region", STRING, "us-east-1", any(), "The region of the bucket.")
                         .unset()
                         .fallsBackTo(PLUGIN + "s3.region"),
                 broker(
@@ -55,8 +54,7 @@ final class RemoteKeys {
                                 BOOLEAN,
                                 "true",
                                 any(),
-                                "Whether the bucket is part of the path and not of the host's name. Not set: true where"
-                                        + " remote.store.endpoint is. Always true at AWS for a bucket name with dots.")
+                                "Whether to use path-style instead of virtual-hosted-style requests. If not set, it is true" + " when remote.store.endpoint is set. On AWS, it is always true for a bucket name that" + " contains dots.")
                         .unset()
                         .fallsBackTo(PLUGIN + "s3.path.style.access.enabled"),
                 broker(
@@ -64,11 +62,10 @@ final class RemoteKeys {
                                 STRING,
                                 "",
                                 any(),
-                                "Access key of the store. Not set: from remote.store.credentials.file, or AWS_ACCESS_KEY_ID in the"
-                                        + " environment.")
+                                "The access key ID for the object store. If not set, it is read from" + " remote.store.credentials.file or from the environment variable AWS_ACCESS_KEY_ID.")
                         .unset()
                         .fallsBackTo(PLUGIN + "aws.access.key.id"),
-                broker("remote.store.secret.key", PASSWORD, "", any(), "Secret key that belongs to the access key.")
+                broker("remote.store.secret.key", PASSWORD, "", any(), "The secret access key for remote.store.access.key.")
                         .unset()
                         .confidential()
                         .fallsBackTo(PLUGIN + "aws.secret.access.key"),
@@ -77,23 +74,21 @@ final class RemoteKeys {
                                 STRING,
                                 "",
                                 any(),
-                                "File with aws_access_key_id, aws_secret_access_key and, for keys that are lent,"
-                                        + " aws_session_token, as AWS's tools have it; read again when it changes.")
+                                "The path of an AWS credentials file with aws_access_key_id, aws_secret_access_key and, for" + " temporary credentials, aws_session_token. The file is reloaded when it changes.")
                         .unset(),
                 broker(
                                 "remote.store.truststore.location",
                                 STRING,
                                 "",
                                 any(),
-                                "File with the certificates of the authorities that vouch for the store's own certificate: JKS,"
-                                        + " PKCS12 or PEM. Unset: those that the JDK knows.")
+                                "The truststore (JKS, PKCS12 or PEM) with the CA certificates used to verify the object" + " store. If not set, the JDK's default truststore is used.")
                         .unset(),
                 broker(
                                 "remote.store.truststore.password",
                                 PASSWORD,
                                 "",
                                 any(),
-                                "Password of remote.store.truststore.location; a PEM file has none.")
+                                "The password for remote.store.truststore.location. It is not used for PEM files.")
                         .unset()
                         .confidential(),
                 broker(
@@ -101,7 +96,7 @@ final class RemoteKeys {
                                 STRING,
                                 "",
                                 any(),
-                                "Beginning of the names of all objects, like kafka/prod: no slash in front.")
+                                "The prefix for all object keys, without a leading slash, for example kafka/prod.")
                         .unset()
                         .fallsBackTo("rsm.config.key.prefix"),
                 broker(
@@ -109,7 +104,7 @@ final class RemoteKeys {
                         STRING,
                         "crc32c",
                         oneOf("crc32c", "none"),
-                        "What the store checks uploads with; none for stores that refuse the header."));
+                        "The checksum algorithm with which the object store verifies uploads. Use none for object" + " stores that reject the checksum header."));
     }
 
     private static List<ConfigKey> plugin() {
@@ -121,13 +116,13 @@ final class RemoteKeys {
                 other("aws.access.key.id", STRING, "remote.store.access.key"),
                 other("aws.secret.access.key", PASSWORD, "remote.store.secret.key")
                         .confidential(),
-                broker("rsm.config.key.prefix", STRING, "", any(), "Another name of remote.store.prefix.")
+                broker("rsm.config.key.prefix", STRING, "", any(), "An alias for remote.store.prefix.")
                         .unset()
                         .concealed());
     }
 
     private static ConfigKey other(String name, ConfigType type, String meant) {
-        return broker(PLUGIN + name, type, "", any(), "Another name of " + meant + ".")
+        return broker(PLUGIN + name, type, "", any(), "An alias for " + meant + ".")
                 .unset()
                 .concealed();
     }
@@ -139,75 +134,71 @@ final class RemoteKeys {
                         LONG,
                         "30000",
                         atLeast(1),
-                        "How often a leader looks for segments to copy to the store, and for objects to delete there."),
+                        "The interval at which a leader checks for segments to upload and for remote objects to delete."),
                 broker(
                                 "remote.log.manager.copy.max.bytes.per.second",
                                 LONG,
                                 "9223372036854775807",
                                 atLeast(1),
-                                "How fast a node sends segments to the store.")
+                                "The maximum rate, in bytes per second, at which a broker uploads segments to remote storage.")
                         .dynamic(),
                 broker(
                                 "remote.log.manager.fetch.max.bytes.per.second",
                                 LONG,
                                 "9223372036854775807",
                                 atLeast(1),
-                                "How fast a node reads records from the store; readers of old records wait for it.")
+                                "The maximum rate, in bytes per second, at which a broker reads from remote storage." + " Consumers of remote records are delayed at this limit.")
                         .dynamic(),
                 broker(
                                 "remote.store.price.gb.month",
                                 DOUBLE,
                                 "0.023",
                                 between(0, 1_000_000),
-                                "What the store takes for keeping a GiB for a month, to show what topics cost; the default is in"
-                                        + " dollars, at AWS.")
+                                "The price of storing one GiB for a month, used to estimate the cost of topics. The default" + " is the AWS price in dollars.")
                         .dynamic(),
                 broker(
                                 "remote.store.price.1000.writes",
                                 DOUBLE,
                                 "0.005",
                                 between(0, 1_000_000),
-                                "Price of 1,000 PUT, POST or LIST requests, to show the request cost; the default is in dollars, at AWS.")
+                                "The price of 1,000 PUT, POST or LIST requests, used to estimate request costs. The default" + " is the AWS price in dollars.")
                         .dynamic(),
                 broker(
                                 "remote.store.price.1000.reads",
                                 DOUBLE,
                                 "0.0004",
                                 between(0, 1_000_000),
-                                "Price of 1,000 GET requests, to show the request cost; the default is in dollars, at AWS.")
+                                "The price of 1,000 GET requests, used to estimate request costs. The default is the AWS" + " price in dollars.")
                         .dynamic(),
                 broker(
                         "remote.delete.delay.ms",
                         LONG,
                         "60000",
                         atLeast(0),
-                        "Time between the end of an object's use and its deletion."),
+                        "The delay before a remote object that is no longer in use is deleted."),
                 broker(
                         "remote.orphan.age.ms",
                         LONG,
                         "86400000",
                         atLeast(1_000),
-                        "Age from which an object goes that an upload without an end left behind; leaders look for them as"
-                                + " often."),
+                        "The age at which an object left by an incomplete upload is deleted. Leaders check for such" + " objects at the same interval."),
                 broker(
                         "remote.deleted.topics.ms",
                         LONG,
                         "86400000",
                         atLeast(0),
-                        "For how long a deleted topic can come back with what of it is in the store ('millrace topic"
-                                + " restore'); 0 deletes that at once."),
+                        "The time for which the remote data of a deleted topic is kept, so that 'millrace topic" + " restore' can restore it. If 0, the data is deleted immediately."),
                 broker(
                         "remote.backup.interval.ms",
                         LONG,
                         "60000",
                         atLeast(-1),
-                        "How often the cluster's metadata and its compacted topics are copied to the store for"
-                                + " 'millrace restore'; -1 for never."),
+                        "The interval at which the cluster metadata and compacted topics are backed up to remote" + " storage for 'millrace restore'. If -1, backups are disabled."),
                 broker(
                         "remote.cache.bytes",
                         LONG,
                         "1073741824",
                         atLeast(64 << 20),
-                        "Room on the first disk of log.dirs for records that were read from the store."));
+                        "The maximum size of the cache for data read from remote storage. The cache is in the first" + " log directory."));
     }
 }

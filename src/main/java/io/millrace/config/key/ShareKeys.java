@@ -30,62 +30,61 @@ final class ShareKeys {
                                 STRING,
                                 "dlq.",
                                 any(),
-                                "How the name of every dead-letter topic begins, so that nobody can have records written"
-                                        + " elsewhere; any when empty.")
+                                "The required name prefix for DLQ topics, which prevents a group from writing to arbitrary" + " topics. If empty, any name is allowed.")
                         .dynamic(),
                 broker(
                                 "errors.deadletterqueue.auto.create.topics.enable",
                                 BOOLEAN,
                                 "false",
                                 any(),
-                                "Whether a dead-letter topic is created when the first letter is written.")
+                                "Whether a DLQ topic is created automatically when the first record is written to it.")
                         .dynamic());
     }
 
     private static List<ConfigKey> coordinator() {
         return List.of(
-                number("max.size", "200", between(1, 1000), "Most members of one share group."),
+                number("max.size", "200", between(1, 1000), "The maximum number of members in a share group."),
                 number(
                         "max.share.sessions",
                         "2000",
                         atLeast(1),
-                        "Most share consumers that fetch from this node at the same time."),
-                state("threads", "1", atLeast(1), "Threads that keep the state of share groups."),
+                        "The maximum number of share sessions on this broker. Each share consumer that fetches from" + " the broker uses one."),
+                state("threads", "1", atLeast(1), "The number of share coordinator threads."),
                 state(
                         "snapshot.update.records.per.snapshot",
                         "500",
                         between(0, 500),
-                        "Records with changes only between two with the whole state of a partition."),
+                        "The number of incremental update records that are written between two full snapshots of a" + " share partition's state."),
                 state(
                         "write.timeout.ms",
                         "5000",
                         atLeast(1),
-                        "How long a write may wait for the in-sync replicas' disks."),
+                        "The maximum time that a write of share group state waits to be fsynced on the in-sync replicas."),
                 state(
                         "load.buffer.size",
                         "5242880",
                         atLeast(1),
-                        "Bytes that are read at once when the state of share groups is loaded."),
+                        "The number of bytes that the share coordinator reads at a time when it loads share group state."),
                 state(
                         "state.topic.num.partitions",
                         "50",
                         atLeast(1),
-                        "Partitions of __share_group_state when it is created; never change it afterwards."),
+                        "The number of partitions with which __share_group_state is created. Do not change it afterward."),
                 state(
                         "state.topic.replication.factor",
                         "3",
                         atLeast(1),
-                        "Replicas of __share_group_state when it is created; a node that is alone makes one."),
+                        "The replication factor with which __share_group_state is created. A standalone broker uses 1."),
                 state(
                         "state.topic.min.isr",
                         "2",
                         atLeast(1),
-                        "Replicas of __share_group_state that must be in sync for a write, as far as there are so many."),
+                        "The minimum ISR size for writes to __share_group_state. It is capped at the topic's" + " replication factor."),
                 state(
                         "state.topic.segment.bytes",
                         "104857600",
                         atLeast(1 << 20),
-                        "Segment size of __share_group_state."));
+                        "The segment size of __share_group_state."));
     }
 
     private static ConfigKey state(String rest, String defaultValue, ValueRule rule, String documentation) {
@@ -94,17 +93,17 @@ final class ShareKeys {
 
     private static List<ConfigKey> groups() {
         return List.of(
-                number("session.timeout.ms", "45000", atLeast(1), "How long a share consumer may be silent."),
+                number("session.timeout.ms", "45000", atLeast(1), "The time without a heartbeat after which a member is removed from a share group."),
                 lowest("session.timeout.ms", "45000", atLeast(1)),
                 highest("session.timeout.ms", "60000", atLeast(1)),
-                number("heartbeat.interval.ms", "5000", atLeast(1), "How often share consumers are told to heartbeat."),
+                number("heartbeat.interval.ms", "5000", atLeast(1), "The heartbeat interval for members of share groups."),
                 lowest("heartbeat.interval.ms", "5000", atLeast(1)),
                 highest("heartbeat.interval.ms", "15000", atLeast(1)),
                 number(
                                 "assignment.interval.ms",
                                 "1000",
                                 atLeast(0),
-                                "Least time between two assignments of a share group.")
+                                "The minimum time between assignment updates for a share group.")
                         .dynamic(),
                 lowest("assignment.interval.ms", "0", atLeast(0)),
                 highest("assignment.interval.ms", "15000", atLeast(0)),
@@ -112,32 +111,32 @@ final class ShareKeys {
                         "record.lock.duration.ms",
                         "30000",
                         between(1000, HOUR_MS),
-                        "How long a record belongs to the share consumer that it was delivered to."),
+                        "The time for which a delivered record is locked to the share consumer that acquired it."),
                 lowest("record.lock.duration.ms", "15000", between(1000, 30_000)),
                 highest("record.lock.duration.ms", "60000", between(30_000, HOUR_MS)),
                 number(
                         "delivery.count.limit",
                         "5",
                         between(2, 10),
-                        "How often a record is delivered to a share group before it is given up."),
+                        "The maximum number of times that a record is delivered to a share group before it is treated" + " as rejected."),
                 lowest("delivery.count.limit", "2", between(2, 5)),
                 highest("delivery.count.limit", "10", between(5, 25)),
                 number(
                         "partition.max.record.locks",
                         "2000",
                         between(100, 10_000),
-                        "Records of one partition that the consumers of a share group may have at the same time."),
+                        "The maximum number of records per partition that the consumers of a share group can have" + " acquired at the same time."),
                 lowest("partition.max.record.locks", "100", between(100, 2000)),
                 highest("partition.max.record.locks", "4000", between(2000, 10_000)));
     }
 
     private static ConfigKey lowest(String rest, String defaultValue, ValueRule rule) {
-        return number("min." + rest, defaultValue, rule, "Lowest share." + rest + " that a group may have of its own.");
+        return number("min." + rest, defaultValue, rule, "The minimum value of the group config share." + rest + ".");
     }
 
     private static ConfigKey highest(String rest, String defaultValue, ValueRule rule) {
         return number(
-                "max." + rest, defaultValue, rule, "Highest share." + rest + " that a group may have of its own.");
+                "max." + rest, defaultValue, rule, "The maximum value of the group config share." + rest + ".");
     }
 
     private static ConfigKey number(String rest, String defaultValue, ValueRule rule, String documentation) {

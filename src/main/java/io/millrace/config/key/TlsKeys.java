@@ -17,7 +17,7 @@ import java.util.List;
  */
 final class TlsKeys {
     private static final String FORMS =
-            "Has no importance for files of JKS, PKCS12 and PEM: their form is seen from their bytes.";
+            "The file format. It is ignored for JKS, PKCS12 and PEM files, whose format is detected from" + " their content.";
 
     private TlsKeys() {}
 
@@ -28,69 +28,62 @@ final class TlsKeys {
                         STRING,
                         "SASL_SSL:SASL_SSL,PLAINTEXT:PLAINTEXT,SSL:SSL,SASL_PLAINTEXT:SASL_PLAINTEXT",
                         any(),
-                        "What each listener speaks, as NAME:PROTOCOL pairs: PLAINTEXT, SSL (TLS), SASL_PLAINTEXT"
-                                + " (login), or SASL_SSL (both). A listener that is not named here speaks the protocol of"
-                                + " its name, or PLAINTEXT."),
+                        "The security protocol of each listener, as NAME:PROTOCOL pairs. The protocol is PLAINTEXT," + " SSL (TLS), SASL_PLAINTEXT (SASL authentication) or SASL_SSL (both). A listener that is not" + " listed uses the protocol that matches its name, or otherwise PLAINTEXT."),
                 broker(
                                 "ssl.keystore.location",
                                 STRING,
                                 "",
                                 any(),
-                                "File with the private key of this node and its certificates: JKS, PKCS12 or PEM. A"
-                                        + " file that changes is in force for new connections within 10 seconds.")
+                                "The keystore (JKS, PKCS12 or PEM) with this broker's private key and certificate chain. A" + " changed file is reloaded within 10 seconds and applies to new connections.")
                         .unset()
                         .dynamic(),
                 broker("ssl.keystore.type", STRING, "JKS", any(), FORMS).dynamic(),
-                secret("ssl.keystore.password", "Password of ssl.keystore.location; a PEM file has none."),
-                secret("ssl.key.password", "Password of the private key; unset: that of the file."),
-                secret("ssl.keystore.key", "The private key itself as PEM text, instead of a file."),
-                secret("ssl.keystore.certificate.chain", "The certificates of ssl.keystore.key as PEM text."),
+                secret("ssl.keystore.password", "The password for ssl.keystore.location. It is not used for PEM files."),
+                secret("ssl.key.password", "The password for the private key. If not set, the keystore password is used."),
+                secret("ssl.keystore.key", "The private key in PEM format, as an alternative to a keystore file."),
+                secret("ssl.keystore.certificate.chain", "The certificate chain for ssl.keystore.key, in PEM format."),
                 broker(
                                 "ssl.truststore.location",
                                 STRING,
                                 "",
                                 any(),
-                                "File with the certificates of authorities that may vouch for clients: JKS, PKCS12 or"
-                                        + " PEM. Unset: those that the JDK knows.")
+                                "The truststore (JKS, PKCS12 or PEM) with the CA certificates used to verify clients. If not" + " set, the JDK's default truststore is used.")
                         .unset()
                         .dynamic(),
                 broker("ssl.truststore.type", STRING, "JKS", any(), FORMS).dynamic(),
-                secret("ssl.truststore.password", "Password of ssl.truststore.location; a PEM file has none."),
-                secret("ssl.truststore.certificates", "The authorities' certificates themselves as PEM text."),
+                secret("ssl.truststore.password", "The password for ssl.truststore.location. It is not used for PEM files."),
+                secret("ssl.truststore.certificates", "The trusted CA certificates in PEM format, as an alternative to a truststore file."),
                 broker(
                         "ssl.client.auth",
                         STRING,
                         "none",
                         oneOf("none", "requested", "required"),
-                        "Whether clients have to show a certificate. On a listener with a login this counts only where"
-                                + " it is set for that listener."),
+                        "Whether clients must present a certificate (mutual TLS). On a SASL listener, it applies only" + " if it is set with that listener's prefix."),
                 broker(
                         "ssl.principal.mapping.rules",
                         STRING,
                         "DEFAULT",
                         any(),
-                        "What the owner of a client's certificate is called: RULE:pattern/replacement/, with L or U"
-                                + " behind it for lower or upper case, or DEFAULT for the whole subject; the first that"
-                                + " fits counts."),
+                        "The rules that map the subject of a client certificate to a principal name. A rule is" + " RULE:pattern/replacement/, optionally followed by L or U for lowercase or uppercase, or" + " DEFAULT for the full subject. The first matching rule is used."),
                 broker(
                         "ssl.enabled.protocols",
                         LIST,
                         "TLSv1.2,TLSv1.3",
                         someOf("TLSv1.2", "TLSv1.3"),
-                        "Versions of TLS that are spoken."),
-                broker("ssl.cipher.suites", LIST, "", any(), "Cipher suites that may be used; empty: all good ones."),
+                        "The enabled TLS versions."),
+                broker("ssl.cipher.suites", LIST, "", any(), "The enabled cipher suites. If empty, the defaults of the TLS provider are used."),
                 broker(
                         "ssl.allow.dn.changes",
                         BOOLEAN,
                         "false",
                         any(),
-                        "Whether a new certificate of this node may be for another subject than the one before."),
+                        "Whether a reloaded broker certificate can have a different distinguished name than the" + " previous one."),
                 broker(
                         "ssl.allow.san.changes",
                         BOOLEAN,
                         "false",
                         any(),
-                        "Whether a new certificate of this node may lack names and addresses of the one before."));
+                        "Whether a reloaded broker certificate can omit subject alternative names of the previous one."));
     }
 
     private static ConfigKey secret(String name, String documentation) {

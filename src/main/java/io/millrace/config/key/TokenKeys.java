@@ -25,14 +25,13 @@ final class TokenKeys {
         return List.of(
                 text(
                         "oauth.console.client.id",
-                        "What the issuer calls this cluster. Set, people log in to the console at the issuer, beside those who have a"
-                                + " password (http.login). The issuer has to allow the address /console/login/issuer/back."),
+                        "The OAuth client ID of the console at the identity provider. If set, users can log in to the" + " console with single sign-on as well as with a password (http.login). Register" + " /console/login/issuer/back as a redirect URI at the provider."),
                 broker(
                                 "oauth.console.client.secret",
                                 PASSWORD,
                                 "",
                                 any(),
-                                "Secret of oauth.console.client.id; unset for a client without one.")
+                                "The client secret for oauth.console.client.id. Leave it unset for a public client.")
                         .unset()
                         .confidential(),
                 broker(
@@ -40,24 +39,22 @@ final class TokenKeys {
                         STRING,
                         "openid",
                         any(),
-                        "What the issuer is asked for, separated by spaces; openid has to be among it."),
+                        "The space-separated scopes to request from the identity provider. They must include openid."),
                 text(
                         "oauth.console.url",
-                        "Address of the console as browsers know it, where a proxy stands in front of it: https://millrace.example."
-                                + " Unset: as they ask for it."),
+                        "The external URL of the console if it is behind a proxy, for example" + " https://millrace.example. If not set, it is taken from the browser's request."),
                 text(
                         "oauth.console.authorization.url",
-                        "Where the issuer has its login page. Unset: the issuer is asked, below sasl.oauthbearer.expected.issuer."),
+                        "The authorization endpoint of the identity provider. If not set, it is discovered from" + " sasl.oauthbearer.expected.issuer."),
                 text(
                         "oauth.console.token.url",
-                        "Where the issuer changes codes into tokens. Unset: the issuer is asked."),
+                        "The token endpoint of the identity provider. If not set, it is discovered from" + " sasl.oauthbearer.expected.issuer."),
                 broker(
                         "oauth.console.session.ms",
                         LONG,
                         "0",
                         between(0, 2_592_000_000L),
-                        "How long a login at the issuer lasts in the console; 0: as long as its token, which is minutes with some"
-                                + " issuers. Whoever is shut out there stays in here for that long."));
+                        "The duration of a single sign-on session in the console. If 0, the session ends when its" + " token expires, which can be within minutes. A user who is disabled at the identity provider" + " keeps access until the session ends."));
     }
 
     private static ConfigKey text(String name, String documentation) {
@@ -71,72 +68,65 @@ final class TokenKeys {
                                 STRING,
                                 "",
                                 any(),
-                                "Where the issuer of tokens publishes its keys (JWKS): an address with https, or with http on this"
-                                        + " machine, or a file. Set, clients may log in with tokens (OAUTHBEARER), and over HTTP"
-                                        + " where http.login asks for a login.")
+                                "The location of the identity provider's JSON Web Key Set (JWKS): an HTTPS URL, an HTTP URL" + " on localhost, or a file. Setting it enables SASL/OAUTHBEARER, and bearer tokens over HTTP" + " if http.login is enabled.")
                         .unset(),
                 broker(
                                 "sasl.oauthbearer.expected.issuer",
                                 STRING,
                                 "",
                                 any(),
-                                "Who must have issued a token: its claim iss, letter by letter.")
+                                "The required issuer of a token. It must match the iss claim exactly.")
                         .unset(),
                 broker(
                         "sasl.oauthbearer.expected.audience",
                         LIST,
                         "",
                         any(),
-                        "Whom a token must be for: one of these has to be in its claim aud."),
+                        "The accepted audiences of a token. The aud claim must contain at least one of them."),
                 broker(
                         "sasl.oauthbearer.allow.unverified.issuer",
                         BOOLEAN,
                         "false",
                         any(),
-                        "Whether the node may do without sasl.oauthbearer.expected.issuer. Whoever else signs with the same keys is"
-                                + " let in then."),
+                        "Whether sasl.oauthbearer.expected.issuer can be left unset. The broker then accepts tokens" + " from any issuer that signs with the same keys."),
                 broker(
                         "sasl.oauthbearer.allow.unverified.audience",
                         BOOLEAN,
                         "false",
                         any(),
-                        "Whether the node may do without sasl.oauthbearer.expected.audience. Tokens that are meant for other programs"
-                                + " are taken then."),
+                        "Whether sasl.oauthbearer.expected.audience can be left unset. The broker then accepts tokens" + " that were issued for other applications."),
                 broker(
                         "sasl.oauthbearer.clock.skew.seconds",
                         INT,
                         "30",
                         between(0, 86_400),
-                        "How far the issuer's clock may be from that of this node."),
-                broker("sasl.oauthbearer.sub.claim.name", STRING, "sub", any(), "Claim that has the name of the user."),
+                        "The maximum allowed clock skew between the identity provider and this broker."),
+                broker("sasl.oauthbearer.sub.claim.name", STRING, "sub", any(), "The token claim that holds the user name."),
                 broker(
                         "sasl.oauthbearer.scope.claim.name",
                         STRING,
                         "scope",
                         any(),
-                        "Claim that has the scopes. They give no rights here; a token with a scope that is empty or there twice is"
-                                + " refused, as by Kafka."),
+                        "The token claim that holds the scopes. Scopes do not grant permissions. As in Kafka, a token" + " with an empty or duplicate scope is rejected."),
                 broker(
                         "oauth.groups.claim",
                         STRING,
                         "groups",
                         any(),
-                        "Claim that has the groups of the user, for rules about Group:NAME; a dot goes into an object, as in"
-                                + " realm_access.roles. Empty: groups are not looked at."),
+                        "The token claim that holds the user's groups, for ACLs with Group:NAME principals. Use a dot" + " to select a nested claim, as in realm_access.roles. If empty, groups are ignored."),
                 broker(
                                 "oauth.truststore.location",
                                 STRING,
                                 "",
                                 any(),
-                                "File with the certificates of the authorities that vouch for the issuer's own certificate: JKS,"
-                                        + " PKCS12 or PEM. Unset: those that the JDK knows.")
+                                "The truststore (JKS, PKCS12 or PEM) with the CA certificates used to verify the identity" + " provider. If not set, the JDK's default truststore is used.")
                         .unset(),
                 broker(
                                 "oauth.truststore.password",
                                 PASSWORD,
                                 "",
                                 any(),
-                                "Password of oauth.truststore.location; a PEM file has none.")
+                                "The password for oauth.truststore.location. It is not used for PEM files.")
                         .unset()
                         .confidential(),
                 broker(
@@ -144,19 +134,18 @@ final class TokenKeys {
                         LONG,
                         "3600000",
                         atLeast(1_000),
-                        "Time after which the issuer's keys are fetched again. A token with a key that is not known has them fetched"
-                                + " at once, every 4 seconds at most."),
+                        "The interval at which the JWKS is refreshed. A token signed with an unknown key triggers an" + " immediate refresh, at most once every 4 seconds."),
                 broker(
                         "sasl.oauthbearer.jwks.endpoint.retry.backoff.ms",
                         LONG,
                         "100",
                         atLeast(1),
-                        "Time until the next try when the issuer's keys cannot be had; doubled with each one."),
+                        "The initial backoff before a failed JWKS request is retried. It doubles with each failure."),
                 broker(
                         "sasl.oauthbearer.jwks.endpoint.retry.backoff.max.ms",
                         LONG,
                         "10000",
                         atLeast(1),
-                        "Longest time between two tries to fetch the issuer's keys."));
+                        "The maximum backoff before a failed JWKS request is retried."));
     }
 }

@@ -19,48 +19,48 @@ final class TransactionKeys {
                         INT,
                         "2",
                         between(1, 256),
-                        "Threads that coordinate transactions: instances of the coordinator verticle."),
+                        "The number of transaction coordinator threads."),
                 broker(
                         "transaction.max.timeout.ms",
                         INT,
                         "900000",
                         atLeast(1),
-                        "Longest transaction timeout that a producer may ask for."),
+                        "The maximum transaction timeout that a producer can request."),
                 broker(
                         "transaction.remove.expired.transaction.cleanup.interval.ms",
                         LONG,
                         "3600000",
                         atLeast(1),
-                        "How often transactional ids that are due to be forgotten are looked for."),
+                        "The interval at which the coordinator checks for expired transactional IDs."),
                 broker(
                         "transaction.state.log.num.partitions",
                         INT,
                         "50",
                         atLeast(1),
-                        "Partitions of __transaction_state when it is created; never change it afterwards."),
+                        "The number of partitions with which __transaction_state is created. Do not change it afterward."),
                 broker(
                         "transaction.state.log.replication.factor",
                         INT,
                         "3",
                         atLeast(1),
-                        "Replicas of __transaction_state when it is created; a node that is alone makes one."),
+                        "The replication factor with which __transaction_state is created. A standalone broker uses 1."),
                 broker(
                         "transaction.state.log.min.isr",
                         INT,
                         "2",
                         atLeast(1),
-                        "In-sync replicas that __transaction_state needs; never more than it has replicas."),
+                        "The minimum ISR size for writes to __transaction_state. It is capped at the topic's" + " replication factor."),
                 broker(
                         "transaction.state.log.segment.bytes",
                         INT,
                         "104857600",
                         atLeast(1 << 20),
-                        "Segment size of __transaction_state, small so that it compacts and loads fast."),
+                        "The segment size of __transaction_state. Small segments speed up compaction and loading."),
                 broker(
                         "transaction.state.log.load.buffer.size",
                         INT,
                         "5242880",
                         atLeast(1),
-                        "Bytes that are read at once when a coordinator loads its transactions."));
+                        "The number of bytes that the transaction coordinator reads at a time when it loads" + " transaction state."));
     }
 }

@@ -57,7 +57,7 @@ public record ValueRule(String allowed, Predicate<Object> holds) {
 
     /** Kafka passes over repeated entries of most lists, but not of this kind. */
     static ValueRule distinctNames() {
-        return new ValueRule("a list of different names", value -> {
+        return new ValueRule("a list of unique names", value -> {
             List<?> names = (List<?>) value;
             return !names.contains("") && new HashSet<>(names).size() == names.size();
         });
@@ -66,7 +66,7 @@ public record ValueRule(String allowed, Predicate<Object> holds) {
     /** Kafka does not let a group write its dead letters to a topic that looks like one of the cluster's own. */
     static ValueRule notInternalTopic() {
         return new ValueRule(
-                "the name of a topic that does not begin with __", value -> !((String) value).startsWith("__"));
+                "a topic name that does not start with __", value -> !((String) value).startsWith("__"));
     }
 
     /** Where somebody begins who has no position: the start, the end, or a time ago. */
@@ -76,14 +76,14 @@ public record ValueRule(String allowed, Predicate<Object> holds) {
 
     static ValueRule clientMatch() {
         return new ValueRule(
-                "a list of NAME=REGULAR EXPRESSION with the names " + String.join(", ", CLIENT_LABELS),
+                "a list of NAME=REGEX pairs, where NAME is one of " + String.join(", ", CLIENT_LABELS),
                 value -> ((List<?>) value).stream().allMatch(part -> isClientMatch((String) part)));
     }
 
     /** Places on the web with what people call them. */
     static ValueRule namedAddresses() {
         return new ValueRule(
-                "a list of NAME=ADDRESS, with addresses that begin with http:// or https://",
+                "a list of NAME=URL pairs, where URL starts with http:// or https://",
                 value ->
                         ((List<?>) value).stream().allMatch(part -> ((String) part).matches("[^=]+=https?://[^/]+.*")));
     }
@@ -138,7 +138,7 @@ public record ValueRule(String allowed, Predicate<Object> holds) {
     /** How serializers of Confluent name subjects: a class, with its package or without. */
     static ValueRule subjectStrategy() {
         return new ValueRule(
-                "TopicNameStrategy, RecordNameStrategy or TopicRecordNameStrategy, with the package or without",
+                "TopicNameStrategy, RecordNameStrategy or TopicRecordNameStrategy, with or without the" + " package name",
                 value -> ((String) value).matches("([a-z.]+\\.)?(Topic|Record|TopicRecord)NameStrategy"));
     }
 

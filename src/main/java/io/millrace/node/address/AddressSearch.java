@@ -86,7 +86,7 @@ public final class AddressSearch {
                 throw none(cluster, looks);
             }
             if (!told) {
-                log.warn("Waits until more names of nodes are known, to find the address of this one: {}", why(looks));
+                log.warn("Waiting for more broker host names to resolve in order to determine this broker's address: {}", why(looks));
                 told = true;
             }
             LockSupport.parkNanos(POLL_NANOS);
@@ -98,7 +98,7 @@ public final class AddressSearch {
         for (String address : addresses) {
             parsed.add(SeedAddress.parse(address)
                     .orElseThrow(
-                            () -> new IOException("'" + address + "' is not an address of a node: write host:port.")));
+                            () -> new IOException("Invalid broker address '" + address + "': expected host:port.")));
         }
         return parsed;
     }
@@ -115,11 +115,11 @@ public final class AddressSearch {
         List<InetAddress> here = known.stream().filter(ThisMachine::has).toList();
         if (here.isEmpty()) {
             return new Look(
-                    seed, Optional.empty(), known.isEmpty() ? "unknown name" : "not of this machine", known.isEmpty());
+                    seed, Optional.empty(), known.isEmpty() ? "unknown host" : "not a local address", known.isEmpty());
         }
         List<InetAddress> reachable = ThisMachine.isLoopback(seed.host()) ? here : reachable(here, seeds, patient);
         if (reachable.isEmpty()) {
-            return new Look(seed, Optional.empty(), "of this machine, but others do not reach it there", true);
+            return new Look(seed, Optional.empty(), "local, but not reachable by other brokers", true);
         }
         String name = here.size() == known.size() ? seed.host() : "";
         return reachable.stream()
@@ -176,9 +176,7 @@ public final class AddressSearch {
     private static IOException none(ClusterConfig cluster, List<Look> looks) {
         return new IOException(
                 cluster.listen().isPresent()
-                        ? "cluster.listen names no address that this node can use: " + why(looks)
-                                + ". It takes a free port on an address of this machine."
-                        : "None of the addresses in cluster is of this machine and free: " + why(looks)
-                                + ". Add this node's address to the list, or name it with cluster.listen.");
+                        ? "Cannot use the address in cluster.listen: " + why(looks) + ". It must be a local address with a free port."
+                        : "No address in the cluster config is local and free: " + why(looks) + ". Add this broker's address to the list, or set cluster.listen.");
     }
 }

@@ -49,7 +49,7 @@ public final class BrokerLifecycle implements ImageListener {
             active.future().await(ACTIVE_PATIENCE_SECONDS, TimeUnit.SECONDS);
         } catch (TimeoutException late) {
             log.warn(
-                    "Node {} is ready, but no controller has made it active within {} s: it leads nothing until one does",
+                    "Broker {} is ready, but no controller has activated it within {} s. It will not lead any" + " partitions until it is activated",
                     registration.nodeId(),
                     ACTIVE_PATIENCE_SECONDS);
         }
@@ -83,7 +83,7 @@ public final class BrokerLifecycle implements ImageListener {
         }
         if (!moved.isComplete()) {
             log.warn(
-                    "No majority of the nodes answers: node {} stops without moving its leaders",
+                    "No quorum is available. Broker {} is shutting down without transferring leadership",
                     registration.nodeId());
         }
     }

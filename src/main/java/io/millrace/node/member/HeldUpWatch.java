@@ -44,8 +44,7 @@ public final class HeldUpWatch {
             heldSinceMs = clock.monotonicMs();
         } else if (clock.monotonicMs() - heldSinceMs >= PATIENCE_MS && othersAreAMajority(newest)) {
             hasLeft = true;
-            leave.accept("a disk that does not answer keeps it from following the metadata, and others can do its work."
-                    + " Look at the disks of log.dirs; the kernel's log tells of hung ones");
+            leave.accept("stalled disk I/O prevents it from applying metadata, and other brokers can take over its" + " partitions. Check the disks in log.dirs and the kernel log for hung I/O");
         }
     }
 

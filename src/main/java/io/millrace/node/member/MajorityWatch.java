@@ -21,7 +21,7 @@ public final class MajorityWatch implements ImageListener, Supplier<Optional<Ref
 
     private static final Refusal STOOD_STILL = new Refusal(
             Refusal.Reason.SEPARATED,
-            "this node has just stood still for seconds, so others may lead by now: refresh the metadata at another node");
+            "this broker was paused for several seconds, so leadership may have moved: refresh metadata" + " from another broker");
 
     private final Membership membership;
     private final Standstill standstill;
@@ -76,16 +76,15 @@ public final class MajorityWatch implements ImageListener, Supplier<Optional<Ref
         if (separated != refusal.isPresent()) {
             log.warn(
                     separated
-                            ? "Only {} of {} nodes are seen: acks=all is refused here until a majority is back"
-                            : "{} of {} nodes are seen: acks=all is taken again",
+                            ? "Only {} of {} brokers are reachable. Rejecting acks=all writes until a majority is reachable"
+                            : "{} of {} brokers are reachable. Accepting acks=all writes again",
                     seen,
                     nodes);
         }
         refusal = separated
                 ? Optional.of(new Refusal(
                         Refusal.Reason.SEPARATED,
-                        "this node sees %d of %d nodes, so others may lead by now: refresh the metadata at another node"
-                                .formatted(seen, nodes)))
+                        ("this broker can reach only %d of %d brokers, so leadership may have moved: refresh metadata" + " from another broker").formatted(seen, nodes)))
                 : Optional.empty();
         if (separated) {
             whenSeparated.run();

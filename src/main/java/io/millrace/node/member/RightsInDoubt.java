@@ -41,7 +41,7 @@ public final class RightsInDoubt implements Supplier<Optional<Refusal>> {
     private static final Optional<Refusal> DOUBT = Optional.of(
             new Refusal(
                     Refusal.Reason.SEPARATED,
-                    "this node is out of touch with the majority, where users and rules may have changed: refresh the metadata at another node"));
+                    "this broker has lost contact with the quorum, so its credentials and ACLs may be stale:" + " refresh metadata from another broker"));
 
     private final Vertx vertx;
     private final Clock clock;
@@ -121,7 +121,7 @@ public final class RightsInDoubt implements Supplier<Optional<Refusal>> {
 
     private Future<?> asking(Future<?> question) {
         isAsking = true;
-        return question.onFailure(failed -> log.debug("The next look asks again: {}", failed.toString()))
+        return question.onFailure(failed -> log.debug("The request failed and will be retried at the next check: {}", failed.toString()))
                 .andThen(answered -> isAsking = false);
     }
 
@@ -137,7 +137,7 @@ public final class RightsInDoubt implements Supplier<Optional<Refusal>> {
         if (mayCommit && !wasLongOutOfSight && beganMs - outOfSightSinceMs.orElseThrow() > FORGIVEN_MS) {
             wasLongOutOfSight = true;
             log.warn(
-                    "Nodes {} may be changing users and rules without this one: it gives and takes no records until it reaches a majority again",
+                    "Brokers {} may be changing users and ACLs without this broker. Rejecting reads and writes of" + " records until the quorum is reachable again",
                     elsewhere);
         }
         isSurvivor = !mayCommit && !wasLongOutOfSight;

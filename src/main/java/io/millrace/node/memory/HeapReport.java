@@ -59,8 +59,8 @@ public final class HeapReport implements FigureSource {
             checks.add(new HealthCheck(
                     HealthCheck.GARBAGE_COLLECTION,
                     false,
-                    "takes nearly all the time: the broker is " + describeHeap(),
-                    "takes nearly all the time"));
+                    "is taking nearly all of the JVM's time: the broker is " + describeHeap(),
+                    "is taking nearly all of the JVM's time"));
         } else if (level != Level.NORMAL) {
             checks.add(new HealthCheck(HealthCheck.HEAP, true, describeHeap(), "running out of heap"));
         }
@@ -72,7 +72,7 @@ public final class HeapReport implements FigureSource {
             checks.add(new HealthCheck(
                     HealthCheck.HEAP_LIMIT,
                     true,
-                    limited + ". Delete what is unused, raise the limit, or give the broker more heap (MILLRACE_HEAP)",
+                    limited + ". Delete unused resources, raise the limit, or increase the heap (MILLRACE_HEAP)",
                     "near a heap limit"));
         }
         return checks;
@@ -80,9 +80,7 @@ public final class HeapReport implements FigureSource {
 
     /** To follow "The broker is". */
     String describeHeap() {
-        return "running out of heap: %s of %s are in use after garbage collection%s. Delete what is unused, or restart it with more heap (MILLRACE_HEAP)"
-                .formatted(
-                        Amounts.bytes(pressure.liveBytes()), Amounts.bytes(budget.maxHeapBytes()), describeLargest());
+        return ("running out of heap: %s of %s are in use after garbage collection%s. Delete unused" + " resources, or restart it with more heap (MILLRACE_HEAP)").formatted(Amounts.bytes(pressure.liveBytes()), Amounts.bytes(budget.maxHeapBytes()), describeLargest());
     }
 
     /** The largest accounts in parentheses; empty if they do not explain a full heap, as while logs are still loading. */

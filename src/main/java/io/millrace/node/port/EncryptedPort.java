@@ -52,7 +52,7 @@ final class EncryptedPort {
     }
 
     private IOException refused(Exception unusable) {
-        return new IOException("Cannot serve " + name + " over TLS: " + unusable.getMessage(), unusable);
+        return new IOException("Cannot enable TLS for " + name + ": " + unusable.getMessage(), unusable);
     }
 
     <T> T make(Making<T> making) throws IOException {
@@ -75,7 +75,7 @@ final class EncryptedPort {
             try {
                 use.accept(current, renewed);
             } catch (UnusableKeysException unusable) {
-                log.error("{}: new keys cannot be used, the old ones stay: {}", name, unusable.getMessage());
+                log.error("{}: cannot load the new TLS keys, keeping the previous ones: {}", name, unusable.getMessage());
             }
         });
     }

@@ -106,9 +106,7 @@ public final class OpenPorts {
         return open.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
-                        OPEN + ": " + String.join(", ", open)
-                                + ". Whoever reaches this node may read and change everything. Start it with --listen ADDRESS, or give it"
-                                + " a SASL_SSL listener and http.login=true; if it is meant, set security.open.acknowledged=true");
+                        OPEN + ": " + String.join(", ", open) + ". Any client that can reach this broker can read and change all data. Start it with --listen" + " ADDRESS, or configure a SASL_SSL listener and http.login=true. If this is intended, set" + " security.open.acknowledged=true");
     }
 
     /** What health says of them; they do not make a node unwell. */
@@ -123,9 +121,7 @@ public final class OpenPorts {
     public static Optional<String> warningOfCluster(BrokerConfig config) {
         return isClusterOpen(config)
                 ? Optional.of(
-                        "OPEN to whoever says to be a node: its port between nodes lets everybody join the cluster and change it."
-                                + " 'millrace cluster ca' makes the file that closes it (cluster.ca); if it is meant, set"
-                                + " security.open.acknowledged=true")
+                        "OPEN to unauthenticated brokers: any host that can reach its cluster port can join and" + " modify the cluster. Run 'millrace cluster ca' and set cluster.ca to enable mutual TLS. If" + " this is intended, set security.open.acknowledged=true")
                 : Optional.empty();
     }
 

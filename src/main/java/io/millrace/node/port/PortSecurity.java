@@ -102,7 +102,7 @@ public final class PortSecurity {
             Optional<Issuer> issuer = issuer(new PortConfig(config, port.prefix() + "oauthbearer."));
             if (issuer.isEmpty() && port.texts("sasl.enabled.mechanisms").contains("OAUTHBEARER")) {
                 log.warn(
-                        "Nobody can log in at listener {} with OAUTHBEARER: sasl.oauthbearer.jwks.endpoint.url is not set",
+                        "OAUTHBEARER authentication is unavailable on listener {}: sasl.oauthbearer.jwks.endpoint.url" + " is not set",
                         listener.name());
             }
             TokenDirectory ofCluster = KnownTokens.of(config.delegationTokens().secretKey(), () -> tokens, clock);
@@ -206,8 +206,7 @@ public final class PortSecurity {
         return !isLoginNeededEverywhere || policies.values().stream().anyMatch(LoginPolicy::hasUsers)
                 ? Optional.empty()
                 : Optional.of(
-                        "Nobody can log in: every port wants a login, and there are no users yet. Name the first one in"
-                                + " listener.name.<name>.plain.sasl.jaas.config, restart, and make others with 'millrace user create'");
+                        "inaccessible to clients: every port requires authentication, but no users exist. Define the" + " first user in listener.name.<name>.plain.sasl.jaas.config and restart the broker, then" + " create other users with 'millrace user create'");
     }
 
     /** Passwords of users whom the settings of the listeners name, for HTTP, too; the first listener that names one counts. */
@@ -238,7 +237,7 @@ public final class PortSecurity {
             vertx.setPeriodic(
                     LOOK_INTERVAL_MS,
                     tick -> vertx.executeBlocking(() -> look(config.get()))
-                            .onFailure(failure -> log.error("Cannot look for new keys", failure)));
+                            .onFailure(failure -> log.error("Failed to check for new TLS keys", failure)));
         }
     }
 

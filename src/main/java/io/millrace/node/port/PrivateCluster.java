@@ -58,15 +58,14 @@ public final class PrivateCluster {
         if (config.authority().isEmpty() && config.tls().isEmpty()) {
             if (!own.isLoopback()) {
                 log.warn(
-                        "The ports between nodes are open: whoever reaches {} can join this cluster and change it."
-                                + " 'millrace cluster ca' makes the file that closes them",
+                        "The inter-broker ports are unauthenticated: any host that can reach {} can join and modify" + " this cluster. Run 'millrace cluster ca' and set cluster.ca to enable mutual TLS",
                         own.host());
             }
             return Optional.empty();
         }
         try {
             if (!config.isAuthorityRequired()) {
-                log.warn("cluster.ca.mode=optional: nodes without a certificate are let in until it is required");
+                log.warn("cluster.ca.mode=optional: brokers without a certificate are accepted until it is set to required");
             }
             return Optional.of(new PrivateCluster(node.nodeId(), config, clock));
         } catch (UnusableKeysException unusable) {
@@ -89,7 +88,7 @@ public final class PrivateCluster {
         vertx.setPeriodic(
                 LOOK_INTERVAL_MS,
                 tick -> vertx.executeBlocking(this::look)
-                        .onFailure(failure -> log.error("Cannot look for new keys between nodes", failure)));
+                        .onFailure(failure -> log.error("Failed to check for new inter-broker TLS keys", failure)));
     }
 
     boolean look() {
@@ -102,10 +101,10 @@ public final class PrivateCluster {
             MemberKeys keys = read();
             sockets.renew(keys);
             context = keys.context();
-            log.info("New connections between nodes use new keys");
+            log.info("Reloaded the inter-broker TLS keys. They apply to new connections");
         } catch (UnusableKeysException unusable) {
             log.error(
-                    "The keys between nodes changed and cannot be used, the old ones stay: {}", unusable.getMessage());
+                    "Cannot load the new inter-broker TLS keys, keeping the previous ones: {}", unusable.getMessage());
         }
         return true;
     }
@@ -125,17 +124,16 @@ public final class PrivateCluster {
         Optional<Path> authority = config.authority();
         Optional<PortConfig> own = config.tls();
         if (authority.isPresent() && own.isPresent()) {
-            throw new UnusableKeysException("Nodes know each other by the key file of cluster.ca, or by certificates of"
-                    + " cluster.tls.*, and both are set. Leave one out.");
+            throw new UnusableKeysException("cluster.ca and cluster.tls.* are both set. Use only one of them for inter-broker authentication.");
         }
         MemberKeys keys =
                 own.isPresent() ? MemberKeys.read(own.get()) : MemberKeys.read(authority.orElseThrow(), nodeId, now);
         if (keys.endsSoon(now)) {
             log.warn(
-                    "The {} ends on {}: after that other nodes do not know this one. Put a new one in {}",
-                    own.isPresent() ? "certificate of cluster.tls.keystore" : "authority in " + authority.get(),
+                    "The {} expires on {}. After that, other brokers will reject this broker. {}",
+                    own.isPresent() ? "certificate in cluster.tls.keystore" : "CA certificate in " + authority.get(),
                     keys.own().certificate().getNotAfter().toInstant(),
-                    own.isPresent() ? "its place" : "front of it");
+                    own.isPresent() ? "Replace the certificate" : "Rotate the CA with 'millrace cluster ca --renew'");
         }
         return keys;
     }

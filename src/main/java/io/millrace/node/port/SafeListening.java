@@ -49,8 +49,7 @@ public record SafeListening(String host, int port) {
         int port = parts.matches() && parts.group(2) != null ? Integer.parseInt(parts.group(2)) : USUAL_PORT;
         if (!parts.matches() || port == 0 || port > LAST_PORT) {
             throw new ConfigException(
-                    "--listen '" + typed + "' is not an address of this machine, such as 0.0.0.0 (all of them),"
-                            + " 10.0.0.5, or 10.0.0.5:9093.");
+                    "Invalid value '" + typed + "' for --listen: it must be a local address, such as 0.0.0.0 (all interfaces), 10.0.0.5 or" + " 10.0.0.5:9093.");
         }
         return new SafeListening(parts.group(1), port);
     }
@@ -63,14 +62,11 @@ public record SafeListening(String host, int port) {
     public Map<String, String> prepare(BrokerConfig config, Clock clock) throws ConfigException, IOException {
         if (!config.cluster().isStandalone()) {
             throw new ConfigException(
-                    "--listen makes keys for one node alone. Give the nodes of a cluster certificates of one"
-                            + " authority: listeners=SASL_SSL://ADDRESS:9092, ssl.keystore.location=FILE, http.tls=true,"
-                            + " http.login=true.");
+                    "--listen generates certificates only for a standalone broker. In a cluster, give all brokers" + " certificates from the same CA and set listeners=SASL_SSL://ADDRESS:9092," + " ssl.keystore.location=FILE, http.tls=true and http.login=true.");
         }
         Set<String> given = given(config);
         if (given.contains("ssl.keystore.location") || given.contains("ssl.keystore.key")) {
-            throw new ConfigException("--listen makes a certificate, and ssl.keystore has one. To use that, set"
-                    + " listeners=SASL_SSL://" + host + ":" + port + " instead of --listen.");
+            throw new ConfigException("--listen generates a certificate, but ssl.keystore is already configured. To use that" + " keystore, set listeners=SASL_SSL://" + host + ":" + port + " instead of --listen.");
         }
         OwnSecrets secrets = new OwnSecrets(config.logDirs().get(0).resolve("secrets"));
         try {
@@ -79,10 +75,7 @@ public record SafeListening(String host, int port) {
             throw new IOException(unusable.getMessage(), unusable);
         } catch (FileSystemException unusable) {
             throw new IOException(
-                    "Cannot keep the keys and the login of --listen in "
-                            + secrets.directory().toAbsolutePath() + ": "
-                            + FileReasons.of(unusable)
-                            + ". The data directory has to be one that this user can write to; --data names another one.",
+                    "Cannot store the keys and credentials for --listen in " + secrets.directory().toAbsolutePath() + ": " + FileReasons.of(unusable) + ". The data directory must be writable by this user. Use --data to choose another directory.",
                     unusable);
         }
         Map<String, String> settings = new LinkedHashMap<>();
