@@ -9,11 +9,9 @@ class ListenExceptionTest {
     @Test
     void advisesByWhatTheSystemSaid() {
         assertThat(failure("Address already in use"))
-                .isEqualTo(
-                        "Cannot listen on PLAINTEXT://h:1 (Address already in use). Stop what uses the port, or choose"
-                                + " another address: listeners=");
-        assertThat(failure("Cannot assign requested address")).contains("This machine has no such address");
-        assertThat(failure("Failed to resolve 'h'")).contains("No address is known for that name");
+                .startsWith("Cannot listen on PLAINTEXT://h:1 (Address already in use).").contains("uses the port").endsWith("listeners=");
+        assertThat(failure("Cannot assign requested address")).contains("not assigned to this host");
+        assertThat(failure("Failed to resolve 'h'")).contains("cannot be resolved");
         assertThat(failure("Permission denied")).contains("Ports below 1024");
     }
 

@@ -12,8 +12,8 @@ class QuotedTest {
         "'Connection refused. ',    Connection refused,  Connection refused.",
         "Is it running?,            Is it running?,      Is it running?",
         "and so on...,              and so on...,        and so on...",
-        "'',                        no reason is given,  no reason is given.",
-        ",                          no reason is given,  no reason is given.",
+        "'',                        no reason given,     no reason given.",
+        ",                          no reason given,     no reason given.",
     })
     void endsASentenceOnce(String said, String inside, String ended) {
         assertThat(Quoted.inside(said)).isEqualTo(inside);

@@ -11,6 +11,6 @@ class SocketReasonsTest {
         assertThat(SocketReasons.of(new IOException("bind(..) failed with error(-98): Address already in use")))
                 .isEqualTo(SocketReasons.of(new IOException("Address already in use")))
                 .isEqualTo("Address already in use");
-        assertThat(SocketReasons.of(new IOException())).isEqualTo("no reason is given");
+        assertThat(SocketReasons.of(new IOException())).isEqualTo("no reason given");
     }
 }

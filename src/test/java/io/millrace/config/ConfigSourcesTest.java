@@ -39,6 +39,31 @@ class ConfigSourcesTest {
     }
 
     @Test
+    void acceptsTheFormerNameOfLoggingFormatFromEverySource() throws Exception {
+        List<ConfigSources> sources = List.of(
+                new ConfigSources().set("logging.format=json"),
+                new ConfigSources().set("log.format=json"),
+                new ConfigSources().environment(Map.of("MILLRACE_LOG_FORMAT", "json")),
+                new ConfigSources().file(write("log.format=json\n")));
+
+        for (ConfigSources source : sources) {
+            BrokerConfig config = source.load();
+            assertThat(config.logsJson()).isTrue();
+            assertThat(config.describeKafka())
+                    .filteredOn(value -> value.key().name().equals("log.format"))
+                    .singleElement()
+                    .satisfies(alias -> assertThat(alias.value()).hasValue("json"));
+        }
+    }
+
+    @Test
+    void prefersAConfigToItsAliasInTheSameFile() throws Exception {
+        Path file = write("logging.format=text\nlog.format=json\n");
+
+        assertThat(new ConfigSources().file(file).load().logsJson()).isFalse();
+    }
+
+    @Test
     void devProfileCreatesTopicsUnlessTheCommandLineSaysOtherwise() throws Exception {
         assertThat(new ConfigSources().load().autoCreateTopicsEnable()).isFalse();
         assertThat(new ConfigSources().devProfile().load().autoCreateTopicsEnable())
@@ -64,7 +89,7 @@ class ConfigSourcesTest {
     void saysOfAKeyOfKafkaThatItIsNotOurs() {
         assertThatThrownBy(() -> new ConfigSources().set("process.roles=broker,controller"))
                 .isInstanceOf(ConfigException.class)
-                .hasMessageStartingWith("process.roles is a key of Apache Kafka that has no effect here: ")
+                .hasMessageStartingWith("process.roles is a Kafka config that has no effect")
                 .hasMessageEndingWith("(--set)");
     }
 
@@ -86,18 +111,18 @@ class ConfigSourcesTest {
         Path file = write("log.retention.ms=1000 # one second\n");
         assertThatThrownBy(() -> new ConfigSources().file(file).load())
                 .hasMessageContaining("'1000 # one second' for log.retention.ms")
-                .hasMessageContaining("Comments need a line of their own.");
+                .hasMessageContaining("Inline comments are not supported");
 
         write("num.io.threads=8 # of Kafka\n");
         assertThatThrownBy(() -> new ConfigSources().file(file).load())
-                .hasMessageContaining("The value of num.io.threads has a # in it");
+                .hasMessageContaining("The value of num.io.threads contains a #");
 
         write("# of all nodes\nbroker.rack=a # left\nssl.keystore.password=x #1\nlog.dirs=/data/a#b\n");
         BrokerConfig config = new ConfigSources().file(file).load();
 
         assertThat(config.rack()).contains("a # left");
         assertThat(config.trailingComments().orElseThrow())
-                .startsWith("The value of broker.rack, ssl.keystore.password has a # in it")
+                .startsWith("The value of broker.rack, ssl.keystore.password contains a #")
                 .doesNotContain("#1");
         assertThat(new ConfigSources().load().trailingComments()).isEmpty();
     }
@@ -150,7 +175,7 @@ class ConfigSourcesTest {
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
 
         assertThat(OpenPasswords.remark(file).orElseThrow())
-                .contains("it has secrets (ssl.keystore.password)")
+                .contains("secrets (ssl.keystore.password)")
                 .doesNotContain("marked");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r-----"));
         assertThat(OpenPasswords.remark(file)).isEmpty();
@@ -160,7 +185,7 @@ class ConfigSourcesTest {
     void saysThatTheFileIsMissing() {
         assertThatThrownBy(() -> new ConfigSources().file(dir.resolve("none")))
                 .isInstanceOf(ConfigException.class)
-                .hasMessageContaining("There is no config file");
+                .hasMessageContaining("does not exist");
     }
 
     @Test

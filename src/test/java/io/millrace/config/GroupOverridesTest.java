@@ -118,7 +118,7 @@ class GroupOverridesTest {
                 .load();
 
         assertThat(GroupOverrides.complaint(wide, Map.of("share.heartbeat.interval.ms", "45000")))
-                .hasValue("share.heartbeat.interval.ms (45000) must be below share.session.timeout.ms (45000).");
+                .hasValue("share.heartbeat.interval.ms (45000) must be less than share.session.timeout.ms (45000).");
         assertThat(GroupOverrides.complaint(
                         wide, Map.of("share.heartbeat.interval.ms", "45000", "share.session.timeout.ms", "60000")))
                 .isEmpty();
@@ -128,6 +128,6 @@ class GroupOverridesTest {
     void aRefusalNamesTheBoundOfTheNode() {
         assertThat(GroupOverrides.complaint(BROKER, Map.of("streams.num.standby.replicas", "3")))
                 .hasValue(
-                        "streams.num.standby.replicas must be at most 2 (group.streams.max.standby.replicas), not 3.");
+                        "streams.num.standby.replicas must be at most 2 (group.streams.max.standby.replicas), but is 3.");
     }
 }

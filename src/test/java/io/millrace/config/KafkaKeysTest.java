@@ -69,10 +69,10 @@ class KafkaKeysTest {
         assertThat(config.advertisedListeners()).containsExactly(new Listener("PLAINTEXT", "localhost", 9092));
         assertThat(config.logDirs()).containsExactly(Path.of("/tmp/kraft-combined-logs"));
         assertThat(config.withoutEffect().orElseThrow())
-                .startsWith("Keys of Kafka that have no effect here: ")
-                .contains("num.io.threads (event loops")
+                .startsWith("Ignoring Kafka configs")
+                .contains("num.io.threads (this work runs on event loops")
                 .contains("controller.listener.names, controller.quorum.bootstrap.servers, inter.broker.listener.name,"
-                        + " process.roles (nodes find each other by the key cluster")
+                        + " process.roles (brokers discover each other")
                 .doesNotContain("num.partitions", "share.coordinator");
     }
 
@@ -111,7 +111,7 @@ class KafkaKeysTest {
         assertThat(port.text("sasl.oauthbearer.jwks.endpoint.url")).contains("https://login.example/keys");
         assertThat(port.texts("sasl.oauthbearer.expected.audience")).containsExactly("kafka");
         assertThat(config.withoutEffect().orElseThrow())
-                .contains("sasl.oauthbearer.token.endpoint.url (a node asks no issuer for tokens of its own)");
+                .contains("sasl.oauthbearer.token.endpoint.url (the broker does not request OAuth tokens");
     }
 
     /** Kafka does not look at the letter case of the names of listeners and protocols. */
@@ -177,8 +177,8 @@ class KafkaKeysTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "authorizer.class.name=com.example.OwnAuthorizer | access control",
-                "process.roles=controller | controllers only",
+                "authorizer.class.name=com.example.OwnAuthorizer | custom authorizers",
+                "process.roles=controller | controller-only",
                 "num.io.threads=many | num.io.threads",
                 "broker.id=-1 | as broker.id",
             })
@@ -203,7 +203,7 @@ class KafkaKeysTest {
         }
         assertThatThrownBy(file(encryption + enable + bucket)::load)
                 .isInstanceOf(ConfigException.class)
-                .hasMessageContaining("does not encrypt");
+                .hasMessageContaining("client-side encryption");
     }
 
     @Test

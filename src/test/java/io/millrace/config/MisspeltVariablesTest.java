@@ -15,7 +15,7 @@ class MisspeltVariablesTest {
         assertThat(MisspeltVariables.remark(
                         variables("MILLRACE_LOG_SEGMNT_BYTES", "MILLRACE_HTTP_PROT", "MILLRACE_LOG_DIRS")))
                 .hasValue(
-                        "Variables that name no setting have no effect: MILLRACE_HTTP_PROT (did you mean"
+                        "Ignoring environment variables that do not match a config: MILLRACE_HTTP_PROT (did you mean"
                                 + " MILLRACE_HTTP_PORT?), MILLRACE_LOG_SEGMNT_BYTES (did you mean MILLRACE_LOG_SEGMENT_BYTES?).");
     }
 

@@ -125,7 +125,7 @@ class PortKeysTest {
         PortConfig port = config.of(new Listener("X", "", 1));
         assertThat(port.secret("ssl.key.password")).isEqualTo(Secret.of("marked "));
         assertThat(port.secret("ssl.keystore.password")).isEqualTo(Secret.of("marked "));
-        assertThatThrownBy(missing::load).hasMessageContaining("ssl.key.password.file names: there is no file");
+        assertThatThrownBy(missing::load).hasMessageContainingAll("ssl.key.password.file", "does not exist");
     }
 
     @Test

@@ -27,7 +27,7 @@ class TierSettingsTest {
     @ValueSource(strings = {"/kafka", "/", "a//b", "a//", "./a", "a/../b", "a/..", "a\\b", "a\tb"})
     void refusesAPrefixThatStoresReadInTheirOwnWays(String prefix) {
         assertThat(BROKER.with("remote.store.prefix", prefix).complaint().orElseThrow())
-                .contains("Write it like kafka/prod");
+                .contains("such as kafka/prod");
     }
 
     @ParameterizedTest
@@ -44,7 +44,7 @@ class TierSettingsTest {
     @ValueSource(strings = {"records/kafka", "s3://records"})
     void refusesABucketWithAFolder(String bucket) {
         assertThat(BROKER.with("remote.store.bucket", bucket).complaint().orElseThrow())
-                .contains("the name alone");
+                .contains("bucket name only");
     }
 
     @Test
@@ -63,7 +63,7 @@ class TierSettingsTest {
     @Test
     void disksKeepEverythingWhereNothingIsCopied() {
         assertThat(complaint("remote.log.copy.disable", "true", "local.retention.ms", "1000"))
-                .hasValueSatisfying(sentence -> assertThat(sentence).contains("no more is copied"));
+                .hasValueSatisfying(sentence -> assertThat(sentence).contains("no longer uploaded"));
         assertThat(complaint("remote.log.copy.disable", "true")).isEmpty();
         assertThat(complaint("remote.log.copy.disable", "true", "retention.ms", "1000", "local.retention.ms", "1000"))
                 .isEmpty();
@@ -73,7 +73,7 @@ class TierSettingsTest {
     void nothingIsCopiedLaterThanItGoesFromTheDisks() {
         assertThat(complaint("remote.copy.lag.ms", "100000", "local.retention.ms", "1000"))
                 .hasValueSatisfying(
-                        sentence -> assertThat(sentence).startsWith("remote.copy.lag.ms (100000) must not be above"));
+                        sentence -> assertThat(sentence).startsWith("remote.copy.lag.ms (100000) must not be greater than"));
         assertThat(complaint("remote.copy.lag.ms", "1000", "local.retention.ms", "1000"))
                 .isEmpty();
         assertThat(complaint("remote.copy.lag.ms", "-1", "remote.copy.lag.bytes", "-1"))

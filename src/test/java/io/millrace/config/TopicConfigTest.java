@@ -68,7 +68,7 @@ class TopicConfigTest {
         Map<String, String> overrides = Map.of("min.compaction.lag.ms", "100", "max.compaction.lag.ms", "50");
 
         assertThat(TopicConfig.complaint(BrokerConfig.defaults(), overrides))
-                .hasValue("min.compaction.lag.ms (100) must not be above max.compaction.lag.ms (50).");
+                .hasValue("min.compaction.lag.ms (100) must not be greater than max.compaction.lag.ms (50).");
     }
 
     @Test

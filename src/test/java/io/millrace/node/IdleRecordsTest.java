@@ -27,10 +27,10 @@ class IdleRecordsTest {
                         false,
                         false))
                 .containsExactly(
-                        "access rules (1), until authorizer.class.name is set",
+                        "ACLs (1), until authorizer.class.name is set",
                         "delegation tokens (1), until delegation.token.secret.key is set",
                         "1 OfTheFutureRecord",
-                        "settings log.cleaner.threads, num.io.threads, remote.storage.enable");
+                        "configs log.cleaner.threads, num.io.threads, remote.storage.enable");
     }
 
     @Test

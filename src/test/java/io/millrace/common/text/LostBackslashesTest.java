@@ -22,9 +22,9 @@ class LostBackslashesTest {
         Files.writeString(file, "log.dirs=C:\\data\r\nssl.keystore.location = C:\\\\keys\\server.p12\n");
 
         assertThat(LostBackslashes.remark(file))
-                .hasValue("Single backslashes are lost in " + file + ": log.dirs is read as 'C:data',"
+                .hasValue("Unescaped backslashes are dropped in " + file + ": log.dirs is read as 'C:data',"
                         + " ssl.keystore.location is read as 'C:\\keysserver.p12'."
-                        + " Write two for each, or slashes: C:\\\\data or C:/data.");
+                        + " Use double backslashes or forward slashes: C:\\\\data or C:/data.");
     }
 
     @ParameterizedTest

@@ -95,10 +95,10 @@ class ConfigTableTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "http.instances|many|a whole number between 1 and 64",
+                "http.instances|many|an integer between 1 and 64",
                 "http.instances|65|between 1 and 64",
-                "log.segment.bytes|3000000000000|a whole number between 1048576 and 2147483647",
-                "log.retention.bytes|much|a whole number",
+                "log.segment.bytes|3000000000000|an integer between 1048576 and 2147483647",
+                "log.retention.bytes|much|an integer",
                 "log.cleaner.min.cleanable.ratio|half|a number between 0 and 1",
                 "http.read.only|yes|true or false",
             })

@@ -92,8 +92,8 @@ class AddressSearchTest {
             assertThatThrownBy(() -> find(cluster("nobody:1", "other:2", busy)))
                     .isInstanceOf(IOException.class)
                     .hasMessageContainingAll(
-                            "nobody:1 (unknown name)",
-                            "other:2 (not of this machine)",
+                            "nobody:1 (unknown host)",
+                            "other:2 (not a local address)",
                             busy + " (port in use)",
                             "cluster.listen");
         }

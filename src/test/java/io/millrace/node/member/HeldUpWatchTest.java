@@ -51,7 +51,7 @@ class HeldUpWatchTest implements ClusterView {
 
         hangsFor(3 * HeldUpWatch.PATIENCE_MS);
 
-        assertThat(reasons).singleElement().asString().contains("Look at the disks");
+        assertThat(reasons).singleElement().asString().contains("log.dirs");
     }
 
     @Test

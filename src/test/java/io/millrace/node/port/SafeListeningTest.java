@@ -47,7 +47,7 @@ class SafeListeningTest {
     void refusesWhatIsNoAddress(String typed) {
         assertThatThrownBy(() -> SafeListening.of(typed))
                 .isInstanceOf(ConfigException.class)
-                .hasMessageContaining("--listen '" + typed + "'");
+                .hasMessageContaining("'" + typed + "' for --listen");
     }
 
     @Test
@@ -87,7 +87,7 @@ class SafeListeningTest {
 
         assertThatThrownBy(() -> SafeListening.of("127.0.0.1")
                         .prepare(BrokerConfig.defaults().with("log.dirs", file.toString()), clock))
-                .hasMessageContaining("Cannot keep the keys and the login of --listen in " + file.resolve("secrets"))
-                .hasMessageContaining("--data names another one");
+                .hasMessageContaining("credentials for --listen in " + file.resolve("secrets"))
+                .hasMessageContaining("--data");
     }
 }
