@@ -25,7 +25,8 @@ public final class ListenException extends RuntimeException {
     private static String advice(Throwable cause) {
         String reason = SocketReasons.of(cause);
         if (reason.contains("assign")) {
-            return "The address is not assigned to this host. Use a local address, or an empty host for all" + " interfaces: ";
+            return "The address is not assigned to this host. Use a local address, or an empty host for all"
+                    + " interfaces: ";
         }
         if (reason.contains("denied")) {
             return "Ports below 1024 require elevated privileges. Choose another address: ";

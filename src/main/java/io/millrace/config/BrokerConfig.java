@@ -90,7 +90,8 @@ public final class BrokerConfig {
     /** What is wrong between keys that are each right on their own, as a sentence; empty when nothing is. */
     Optional<String> complaint() {
         if (values.list("log.dirs").isEmpty() || values.list("log.dirs").contains("")) {
-            return Optional.of("Invalid value for log.dirs: it must contain at least one directory and no empty entries.");
+            return Optional.of(
+                    "Invalid value for log.dirs: it must contain at least one directory and no empty entries.");
         }
         return RemoteStoreConfig.complaint(values)
                 .or(() -> Listener.complaint(values.list("listeners"), values.list("advertised.listeners")))

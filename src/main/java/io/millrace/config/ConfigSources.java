@@ -192,8 +192,8 @@ public final class ConfigSources {
             String text = Files.readString(Path.of(Blanks.strip(file))).replaceFirst("\\r?\\n\\z", "");
             assignments.put(secret, new Assignment(text, origin + ", as " + name));
         } catch (IOException missing) {
-            unreadable.add(
-                    "Cannot read the file specified by " + name + ": " + FileReasons.of(missing) + ". (" + origin + ")");
+            unreadable.add("Cannot read the file specified by " + name + ": " + FileReasons.of(missing) + ". (" + origin
+                    + ")");
         }
         return true;
     }

@@ -49,7 +49,12 @@ public final class GroupOverrides {
         return TYPES.stream()
                 .filter(type -> group.integer(type + HEARTBEAT_INTERVAL) >= group.integer(type + SESSION_TIMEOUT))
                 .findFirst()
-                .map(type -> "%s (%d) must be less than %s (%d).".formatted(type + HEARTBEAT_INTERVAL, group.integer(type + HEARTBEAT_INTERVAL), type + SESSION_TIMEOUT, group.integer(type + SESSION_TIMEOUT)));
+                .map(type -> "%s (%d) must be less than %s (%d)."
+                        .formatted(
+                                type + HEARTBEAT_INTERVAL,
+                                group.integer(type + HEARTBEAT_INTERVAL),
+                                type + SESSION_TIMEOUT,
+                                group.integer(type + SESSION_TIMEOUT)));
     }
 
     /** Every key with its value and where it comes from, in the order of the table; Kafka's internal ones only where they are set. */

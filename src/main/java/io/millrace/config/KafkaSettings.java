@@ -48,7 +48,8 @@ record KafkaSettings(Map<String, String> values) {
                 .map(name -> "Invalid value '" + name + "' for controller.listener.names: " + Listener.NAMES)
                 .forEach(complaints::add);
         if (names("process.roles").equals(Set.of("controller"))) {
-            complaints.add("Invalid value 'controller' for process.roles: controller-only nodes are not supported. Use" + " the configuration of a broker.");
+            complaints.add("Invalid value 'controller' for process.roles: controller-only nodes are not supported. Use"
+                    + " the configuration of a broker.");
         }
         return complaints;
     }
@@ -58,14 +59,18 @@ record KafkaSettings(Map<String, String> values) {
         if (config.hasRemoteStore()
                 && value("rsm.config.encryption.enabled").trim().equalsIgnoreCase("true")) {
             return Optional.of(
-                    "Invalid value 'true' for rsm.config.encryption.enabled: client-side encryption of remote" + " segments is not supported. If server-side encryption is sufficient, enable it on the bucket" + " and remove this config.");
+                    "Invalid value 'true' for rsm.config.encryption.enabled: client-side encryption of remote"
+                            + " segments is not supported. If server-side encryption is sufficient, enable it on the bucket"
+                            + " and remove this config.");
         }
         boolean guarded = config.listeners().stream()
                 .anyMatch(listener -> config.protocol(listener) != SecurityProtocol.PLAINTEXT);
         return DOORKEEPERS.stream()
                 .filter(name -> guarded && !value(name).isBlank() && !USUAL_DOORKEEPERS.contains(value(name)))
                 .findFirst()
-                .map(name -> "Invalid value '" + value(name) + "' for " + name + ": Kafka plugin classes are not supported. Remove this config if the broker can run without" + " the plugin.");
+                .map(name -> "Invalid value '" + value(name) + "' for " + name
+                        + ": Kafka plugin classes are not supported. Remove this config if the broker can run without"
+                        + " the plugin.");
     }
 
     /** These values without the addresses of controllers among the listeners. */
@@ -95,7 +100,10 @@ record KafkaSettings(Map<String, String> values) {
                                 .add(name)));
         return byReason.isEmpty()
                 ? Optional.empty()
-                : Optional.of("Ignoring Kafka configs that have no effect in Millrace: " + byReason.entrySet().stream().map(entry -> String.join(", ", entry.getValue()) + " (" + entry.getKey() + ")").collect(Collectors.joining("; ")));
+                : Optional.of("Ignoring Kafka configs that have no effect in Millrace: "
+                        + byReason.entrySet().stream()
+                                .map(entry -> String.join(", ", entry.getValue()) + " (" + entry.getKey() + ")")
+                                .collect(Collectors.joining("; ")));
     }
 
     /** Without the values: there may be passwords among them. */

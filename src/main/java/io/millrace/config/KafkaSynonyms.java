@@ -9,7 +9,8 @@ import java.util.Map;
 
 /** Aliases of broker configs: Kafka's synonyms, and the former names of renamed Millrace configs. */
 public final class KafkaSynonyms {
-    private static final Map<String, String> MEANT = Map.of("broker.id", "node.id", "log.dir", "log.dirs", "log.format", "logging.format");
+    private static final Map<String, String> MEANT =
+            Map.of("broker.id", "node.id", "log.dir", "log.dirs", "log.format", "logging.format");
 
     private KafkaSynonyms() {}
 

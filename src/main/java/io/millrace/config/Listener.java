@@ -63,7 +63,8 @@ public record Listener(String name, String host, int port) {
             }
             Listener listener = parsed.get();
             if (!names.add(listener.name())) {
-                return Optional.of("Invalid value for listeners: the listener name " + listener.name() + " is used more than once.");
+                return Optional.of("Invalid value for listeners: the listener name " + listener.name()
+                        + " is used more than once.");
             }
             if (listener.port() != 0 && !addresses.add(listener.host() + ":" + listener.port())) {
                 return Optional.of("Invalid value for listeners: two listeners use the same address, " + text + ".");
@@ -82,11 +83,13 @@ public record Listener(String name, String host, int port) {
             if (parsed.isEmpty()
                     || parsed.get().port() == 0
                     || parsed.get().host().isEmpty()) {
-                return Optional.of("Invalid value '" + text + "' for advertised.listeners: it must be NAME://host:port, with an explicit host and port.");
+                return Optional.of("Invalid value '" + text
+                        + "' for advertised.listeners: it must be NAME://host:port, with an explicit host and port.");
             }
             String name = parsed.get().name();
             if (!names.contains(name) || !seen.add(name)) {
-                return Optional.of("Invalid value '" + text + "' for advertised.listeners: " + name + " must be defined in listeners and advertised only once.");
+                return Optional.of("Invalid value '" + text + "' for advertised.listeners: " + name
+                        + " must be defined in listeners and advertised only once.");
             }
             if (parsed.get().host().equals("0.0.0.0") || parsed.get().host().equals("::")) {
                 return Optional.of("Invalid value '" + text + "' for advertised.listeners: clients cannot connect to "

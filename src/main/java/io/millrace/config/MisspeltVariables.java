@@ -28,7 +28,8 @@ public final class MisspeltVariables {
                                         variable + " (did you mean " + ConfigSources.variable(key) + "?)")));
         return misspelt.isEmpty()
                 ? Optional.empty()
-                : Optional.of("Ignoring environment variables that do not match a config: " + String.join(", ", misspelt) + ".");
+                : Optional.of("Ignoring environment variables that do not match a config: "
+                        + String.join(", ", misspelt) + ".");
     }
 
     private static Optional<String> meant(String variable) {

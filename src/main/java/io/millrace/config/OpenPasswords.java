@@ -32,6 +32,7 @@ public final class OpenPasswords {
                 .toList();
         return names.isEmpty()
                 ? Optional.empty()
-                : Optional.of("The config file " + file + " is world-readable and contains secrets (" + String.join(", ", names) + "). Restrict access with chmod o-r " + file + ".");
+                : Optional.of("The config file " + file + " is world-readable and contains secrets ("
+                        + String.join(", ", names) + "). Restrict access with chmod o-r " + file + ".");
     }
 }

@@ -37,7 +37,9 @@ record ProtocolMap(Map<String, SecurityProtocol> protocols) {
                 .filter(entry -> !entry.contains(":")
                         || SecurityProtocol.named(entry.split(":", 2)[1]).isEmpty())
                 .findFirst()
-                .map(entry -> "Invalid value '" + entry + "' for listener.security.protocol.map: it must be NAME:PROTOCOL, where PROTOCOL is PLAINTEXT," + " SSL, SASL_PLAINTEXT or SASL_SSL.");
+                .map(entry -> "Invalid value '" + entry
+                        + "' for listener.security.protocol.map: it must be NAME:PROTOCOL, where PROTOCOL is PLAINTEXT,"
+                        + " SSL, SASL_PLAINTEXT or SASL_SSL.");
     }
 
     private static List<String> entries(String text) {

@@ -94,7 +94,8 @@ public record RemoteStoreConfig(
 
     static Optional<String> warning(ConfigValues values) {
         return values.flag(ENABLE) && !isOn(values)
-                ? Optional.of("Tiered storage is disabled: " + ENABLE + "=true has no effect without remote.store.bucket.")
+                ? Optional.of(
+                        "Tiered storage is disabled: " + ENABLE + "=true has no effect without remote.store.bucket.")
                 : Optional.empty();
     }
 
@@ -117,16 +118,22 @@ public record RemoteStoreConfig(
         }
         String bucket = given(values, "remote.store.bucket").orElseThrow();
         if (bucket.contains("/")) {
-            return Optional.of("Invalid value '" + bucket + "' for remote.store.bucket: it must be a bucket name only. Use remote.store.prefix for a path" + " within the bucket.");
+            return Optional.of("Invalid value '" + bucket
+                    + "' for remote.store.bucket: it must be a bucket name only. Use remote.store.prefix for a path"
+                    + " within the bucket.");
         }
         String prefix = given(values, "remote.store.prefix").orElse("");
         if (NOT_A_FOLDER.matcher(prefix(prefix)).find()) {
-            return Optional.of("Invalid value '" + prefix + "' for remote.store.prefix: it must not contain a leading slash, consecutive slashes, . or .." + " segments, backslashes or control characters, because object stores handle them" + " inconsistently. Use a prefix such as kafka/prod.");
+            return Optional.of("Invalid value '" + prefix
+                    + "' for remote.store.prefix: it must not contain a leading slash, consecutive slashes, . or .."
+                    + " segments, backslashes or control characters, because object stores handle them"
+                    + " inconsistently. Use a prefix such as kafka/prod.");
         }
         return given(values, "remote.store.endpoint")
                 .filter(text -> !isAddress(text))
                 .map(
-                        text -> "Invalid value '" + text + "' for remote.store.endpoint: it must be an http:// or https:// URL with a host and no path.");
+                        text -> "Invalid value '" + text
+                                + "' for remote.store.endpoint: it must be an http:// or https:// URL with a host and no path.");
     }
 
     private static boolean isAddress(String text) {

@@ -78,10 +78,14 @@ public record TierSettings(
             return Optional.empty();
         }
         if (!hasStore) {
-            return Optional.of("remote.storage.enable requires tiered storage, which is not configured in this cluster. Set" + " remote.log.storage.system.enable=true and remote.store.bucket on every broker.");
+            return Optional.of(
+                    "remote.storage.enable requires tiered storage, which is not configured in this cluster. Set"
+                            + " remote.log.storage.system.enable=true and remote.store.bucket on every broker.");
         }
         if (topic.asksForCompaction()) {
-            return Optional.of("remote.storage.enable requires cleanup.policy=delete. Tiered storage is not supported for" + " compacted topics.");
+            return Optional.of(
+                    "remote.storage.enable requires cleanup.policy=delete. Tiered storage is not supported for"
+                            + " compacted topics.");
         }
         return longer("local.retention.ms", retentionMs, "retention.ms", topic.retentionMs())
                 .or(() -> longer("local.retention.bytes", retentionBytes, "retention.bytes", topic.retentionBytes()))
@@ -96,7 +100,9 @@ public record TierSettings(
     public Optional<String> complaintAfter(TierSettings before) {
         return before.enabled && !enabled && !deleteOnDisable
                 ? Optional.of(
-                        "Cannot disable remote.storage.enable without specifying what happens to the remote data. To" + " delete it, also set remote.log.delete.on.disable=true. To stop uploads and keep it" + " readable, set remote.log.copy.disable=true instead.")
+                        "Cannot disable remote.storage.enable without specifying what happens to the remote data. To"
+                                + " delete it, also set remote.log.delete.on.disable=true. To stop uploads and keep it"
+                                + " readable, set remote.log.copy.disable=true instead.")
                 : Optional.empty();
     }
 
@@ -104,13 +110,18 @@ public record TierSettings(
     private Optional<String> other(String localName, long local, String name, long whole) {
         return copyDisabled && local != AS_EVERYWHERE && local != whole
                 ? Optional.of(
-                        ("With remote.log.copy.disable=true, segments are no longer uploaded, so %s (%d) must be equal" + " to %s (%d), or -2.").formatted(localName, local, name, whole))
+                        ("With remote.log.copy.disable=true, segments are no longer uploaded, so %s (%d) must be equal"
+                                        + " to %s (%d), or -2.")
+                                .formatted(localName, local, name, whole))
                 : Optional.empty();
     }
 
     private static Optional<String> later(String lagName, long lag, String localName, long local) {
         return local != UNLIMITED && lag > local
-                ? Optional.of(("%s (%d) must not be greater than %s (%d), because local segments are deleted only after they" + " are uploaded.").formatted(lagName, lag, localName, local))
+                ? Optional.of(
+                        ("%s (%d) must not be greater than %s (%d), because local segments are deleted only after they"
+                                        + " are uploaded.")
+                                .formatted(lagName, lag, localName, local))
                 : Optional.empty();
     }
 

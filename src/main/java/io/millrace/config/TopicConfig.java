@@ -57,7 +57,8 @@ public final class TopicConfig {
         }
         TopicConfig config = of(broker, overrides);
         if (config.minCompactionLagMs() > config.maxCompactionLagMs()) {
-            return Optional.of("min.compaction.lag.ms (%d) must not be greater than max.compaction.lag.ms (%d).".formatted(config.minCompactionLagMs(), config.maxCompactionLagMs()));
+            return Optional.of("min.compaction.lag.ms (%d) must not be greater than max.compaction.lag.ms (%d)."
+                    .formatted(config.minCompactionLagMs(), config.maxCompactionLagMs()));
         }
         return config.settings.tier().complaint(config, broker.hasRemoteStore());
     }

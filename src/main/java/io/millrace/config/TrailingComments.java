@@ -22,6 +22,8 @@ final class TrailingComments {
                 .collect(Collectors.joining(", "));
         return names.isEmpty()
                 ? Optional.empty()
-                : Optional.of("The value of " + names + " contains a #. Inline comments are not supported, so the text after it is part of the value." + " Put the comment on its own line.");
+                : Optional.of("The value of " + names
+                        + " contains a #. Inline comments are not supported, so the text after it is part of the value."
+                        + " Put the comment on its own line.");
     }
 }

@@ -104,7 +104,9 @@ final class ClusterStart {
                 registered.brokerEpoch());
         if (!lost.isEmpty()) {
             log.warn(
-                    "The cluster was restored, and this broker is starting with new log directories. {} had no" + " replica on another broker and will start empty. Remote segments of tiered topics remain" + " readable. All other records are lost, including those of compacted topics",
+                    "The cluster was restored, and this broker is starting with new log directories. {} had no"
+                            + " replica on another broker and will start empty. Remote segments of tiered topics remain"
+                            + " readable. All other records are lost, including those of compacted topics",
                     Wording.names(lost));
         }
         return registered;
@@ -143,7 +145,8 @@ final class ClusterStart {
             logs.delete(found.topicPartition());
         } else if (topic.isEmpty()) {
             log.warn(
-                    "Ignoring {} in {}: its topic ID {} has never existed in this cluster. The files are left" + " unchanged",
+                    "Ignoring {} in {}: its topic ID {} has never existed in this cluster. The files are left"
+                            + " unchanged",
                     found.topicPartition(),
                     found.directory(),
                     found.topicId());

@@ -58,13 +58,15 @@ final class DamagedReplicas {
                 .isPresent();
         if (!othersHaveIt) {
             log.error(
-                    "{}: records starting at offset {} are missing, and no other replica is in sync. Continuing" + " with the remaining records",
+                    "{}: records starting at offset {} are missing, and no other replica is in sync. Continuing"
+                            + " with the remaining records",
                     damaged.topicPartition(),
                     firstMissing);
             return;
         }
         log.warn(
-                "{}: records starting at offset {} are missing. This replica is leaving the ISR to fetch them" + " again",
+                "{}: records starting at offset {} are missing. This replica is leaving the ISR to fetch them"
+                        + " again",
                 damaged.topicPartition(),
                 firstMissing);
         if (firstMissing > damaged.logStartOffset()) {

@@ -28,7 +28,8 @@ final class FirstLogin {
                 .alter(UserService.password(OwnSecrets.USER, password.get()))
                 .await();
         if (made instanceof Outcome.Refused<List<Boolean>> refused) {
-            throw new IOException("Cannot create user " + OwnSecrets.USER + ": " + refused.refusal().message());
+            throw new IOException("Cannot create user " + OwnSecrets.USER + ": "
+                    + refused.refusal().message());
         }
         return Optional.of(new NewLogin(OwnSecrets.USER, password.get(), secrets.login()));
     }

@@ -112,8 +112,8 @@ final class HttpApi {
 
     private void renew(HttpTls keys) {
         Stream.concat(Stream.of(servers.get(0)), registry.stream())
-                .forEach(server ->
-                        server.renew(keys).onFailure(failure -> log.error("HTTP: failed to apply the new TLS certificate", failure)));
+                .forEach(server -> server.renew(keys)
+                        .onFailure(failure -> log.error("HTTP: failed to apply the new TLS certificate", failure)));
     }
 
     /**
@@ -208,7 +208,9 @@ final class HttpApi {
         if (base.store() instanceof HazelcastClusterStore store) {
             String obstacle = store.waitingFor();
             checks.add(new HealthCheck(
-                    "metadata", obstacle.isEmpty(), obstacle.isEmpty() ? "is writable" : "is unavailable: " + obstacle));
+                    "metadata",
+                    obstacle.isEmpty(),
+                    obstacle.isEmpty() ? "is writable" : "is unavailable: " + obstacle));
         }
         BrokerRegistration own = services.cluster().image().brokers().get(config.nodeId());
         boolean active = own != null && own.active();

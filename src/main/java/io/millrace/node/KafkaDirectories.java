@@ -87,7 +87,11 @@ final class KafkaDirectories {
         List<TopicPartition> elsewhere = metadata.notOn(nodeId);
         if (!elsewhere.isEmpty()) {
             throw new StorageException(
-                    ("Cannot import Kafka broker %d from %s: it was part of a multi-broker cluster, and %d" + " partitions, such as %s, have replicas only on other brokers. Nothing was changed. Restart" + " the Kafka brokers, move all partitions to this broker with kafka-reassign-partitions.sh," + " and stop them again.").formatted(nodeId, log.directory(), elsewhere.size(), elsewhere.get(0)));
+                    ("Cannot import Kafka broker %d from %s: it was part of a multi-broker cluster, and %d"
+                                    + " partitions, such as %s, have replicas only on other brokers. Nothing was changed. Restart"
+                                    + " the Kafka brokers, move all partitions to this broker with kafka-reassign-partitions.sh,"
+                                    + " and stop them again.")
+                            .formatted(nodeId, log.directory(), elsewhere.size(), elsewhere.get(0)));
         }
         return metadata;
     }
@@ -97,7 +101,11 @@ final class KafkaDirectories {
             return log.read();
         } catch (CorruptRecordException e) {
             throw new StorageException(
-                    "Cannot import Kafka's metadata, including topics and their configs, from " + log.directory() + ": " + e.getMessage() + ". Nothing was changed. Start and stop Kafka once so that it rewrites the metadata log." + " Alternatively, move this directory elsewhere: topics are then discovered from their logs," + " and retain all records until you configure them.",
+                    "Cannot import Kafka's metadata, including topics and their configs, from " + log.directory() + ": "
+                            + e.getMessage()
+                            + ". Nothing was changed. Start and stop Kafka once so that it rewrites the metadata log."
+                            + " Alternatively, move this directory elsewhere: topics are then discovered from their logs,"
+                            + " and retain all records until you configure them.",
                     e);
         }
     }
@@ -156,7 +164,8 @@ final class KafkaDirectories {
             }
         } catch (CorruptRecordException | FileSystemException unusable) {
             log.warn(
-                    "Cannot record the new leader epochs in Kafka's metadata log: {}. After a rollback to Kafka," + " clients may need to be restarted",
+                    "Cannot record the new leader epochs in Kafka's metadata log: {}. After a rollback to Kafka,"
+                            + " clients may need to be restarted",
                     unusable.toString());
         }
     }

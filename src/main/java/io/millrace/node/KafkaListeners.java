@@ -101,9 +101,7 @@ final class KafkaListeners {
             out.gauge("millrace_connections_waiting", "Connections waiting for memory")
                     .sample(memory.requests().waiterCount(), "memory", "request")
                     .sample(memory.responses().waiterCount(), "memory", "response");
-            out.counter(
-                            "millrace_connections_rejected_total",
-                            "Connections closed because a limit was reached")
+            out.counter("millrace_connections_rejected_total", "Connections closed because a limit was reached")
                     .sample(endpoint.capacity().rejections());
         };
     }

@@ -72,7 +72,10 @@ final class MetadataStart {
         }
         if (!decision.reply().isEmpty()) {
             log.warn(
-                    "Imported topics that were found on disk but not in the metadata: {}. Their configs are" + " unknown, so they retain all records. Set their retention with 'millrace topic alter'. If" + " they come from a Kafka broker whose server.properties sets metadata.log.dir, restart with" + " that config",
+                    "Imported topics that were found on disk but not in the metadata: {}. Their configs are"
+                            + " unknown, so they retain all records. Set their retention with 'millrace topic alter'. If"
+                            + " they come from a Kafka broker whose server.properties sets metadata.log.dir, restart with"
+                            + " that config",
                     decision.reply());
         }
     }
@@ -86,7 +89,8 @@ final class MetadataStart {
                 .toList();
         if (!left.isEmpty()) {
             log.warn(
-                    "These logs of deleted topics still use disk space, and can be removed while this broker is" + " stopped: {}",
+                    "These logs of deleted topics still use disk space, and can be removed while this broker is"
+                            + " stopped: {}",
                     left);
         }
     }

@@ -77,7 +77,10 @@ final class NodePartitions {
                 node.vertx(),
                 node.foundation().logs().moves(),
                 () -> metadata.config().replicaAlterLogDirsIoMaxBytesPerSecond());
-        node.steps().done("replica moves between log directories", () -> moves.stop().await());
+        node.steps()
+                .done(
+                        "replica moves between log directories",
+                        () -> moves.stop().await());
         moves.resume(open.directory());
         return moves;
     }

@@ -33,9 +33,9 @@ public final class NodeRestore implements Restoration {
     /** Finds out what the store has for the node of a configuration. */
     public static NodeRestore plan(BrokerConfig config, Map<String, String> environment, String id, Clock clock) {
         RemoteStoreConfig remote = config.remoteStore()
-                .orElseThrow(
-                        () -> CommandFailure.usage(
-                                "Remote storage is not configured. Use the broker's original configuration, including" + " remote.log.storage.system.enable=true and remote.store.bucket."));
+                .orElseThrow(() -> CommandFailure.usage(
+                        "Remote storage is not configured. Use the broker's original configuration, including"
+                                + " remote.log.storage.system.enable=true and remote.store.bucket."));
         StoredCluster cluster = open(remote, environment, clock);
         try {
             new NewDirectories(config.logDirs()).requireEmpty();
@@ -63,16 +63,20 @@ public final class NodeRestore implements Restoration {
         List<Integer> nodes =
                 restore.state().image().brokers().keySet().stream().sorted().toList();
         List<String> plan = new ArrayList<>();
-        plan.add("Cluster " + restore.state().image().clusterId() + " will be restored to its state at " + restore.copiedAt() + " from " + cluster.address() + ". This is broker " + restore.nodeId() + ", with log directories " + config.logDirs() + ".");
+        plan.add("Cluster " + restore.state().image().clusterId() + " will be restored to its state at "
+                + restore.copiedAt() + " from " + cluster.address() + ". This is broker " + restore.nodeId()
+                + ", with log directories " + config.logDirs() + ".");
         say(plan, "Served from remote storage, without the newest records that were not uploaded", Source.STORE);
         say(plan, "Downloaded to disk, " + Wording.bytes((double) restore.copiedBytes()), Source.COPY);
         say(plan, "Empty, because they have no data in remote storage", Source.NOWHERE);
         if (nodes.size() > 1) {
-            plan.add(
-                    "The cluster has brokers " + nodes + ". Restore a majority of them before you start the first one. The others can then start with" + " empty log directories.");
+            plan.add("The cluster has brokers " + nodes
+                    + ". Restore a majority of them before you start the first one. The others can then start with"
+                    + " empty log directories.");
         }
         if (!restore.scarce().isEmpty()) {
-            plan.add("Restore every broker that has a replica of " + Wording.names(restore.scarce()) + ". These topics have so few replicas that a partition may be empty if a broker is skipped.");
+            plan.add("Restore every broker that has a replica of " + Wording.names(restore.scarce())
+                    + ". These topics have so few replicas that a partition may be empty if a broker is skipped.");
         }
         return plan;
     }

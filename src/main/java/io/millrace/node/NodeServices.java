@@ -137,8 +137,8 @@ record NodeServices(
     private void warnIfShut() {
         boolean ruled = !cluster.image().security().rules().byPattern().isEmpty();
         if (config.accessControlled() && config.superUsers().isEmpty() && !config.openWithoutRules() && !ruled) {
-            log.warn(
-                    "ACLs are enabled, but no ACLs or super users exist, so all requests will be denied. Only a" + " super user can create the first ACL. Set super.users=User:NAME and restart the broker.");
+            log.warn("ACLs are enabled, but no ACLs or super users exist, so all requests will be denied. Only a"
+                    + " super user can create the first ACL. Set super.users=User:NAME and restart the broker.");
         }
     }
 

@@ -55,6 +55,7 @@ final class StartCommits {
         }
         ClusterImage image = state.image();
         throw new StorageException(
-                "The metadata changed %d times while broker %d was starting (version %d). Start the broker again.".formatted(MAX_ATTEMPTS, nodeId, image.version()));
+                "The metadata changed %d times while broker %d was starting (version %d). Start the broker again."
+                        .formatted(MAX_ATTEMPTS, nodeId, image.version()));
     }
 }

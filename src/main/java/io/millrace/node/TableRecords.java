@@ -67,7 +67,8 @@ record TableRecords(RoutedReads reads, RoutedOffsets offsets) implements TableLo
                         ? read(topic, partition, offset, command.maxBytes())
                         : Future.succeededFuture(Outcome.refused(
                                 Reason.STORAGE_ERROR,
-                                "Cannot read " + topic.name() + "-" + partition + " at offset " + offset + " from remote storage. See the log of its broker for the cause.")));
+                                "Cannot read " + topic.name() + "-" + partition + " at offset " + offset
+                                        + " from remote storage. See the log of its broker for the cause.")));
     }
 
     private static Found found(ReadPartition read) {

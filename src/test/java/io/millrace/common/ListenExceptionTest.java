@@ -9,7 +9,9 @@ class ListenExceptionTest {
     @Test
     void advisesByWhatTheSystemSaid() {
         assertThat(failure("Address already in use"))
-                .startsWith("Cannot listen on PLAINTEXT://h:1 (Address already in use).").contains("uses the port").endsWith("listeners=");
+                .startsWith("Cannot listen on PLAINTEXT://h:1 (Address already in use).")
+                .contains("uses the port")
+                .endsWith("listeners=");
         assertThat(failure("Cannot assign requested address")).contains("not assigned to this host");
         assertThat(failure("Failed to resolve 'h'")).contains("cannot be resolved");
         assertThat(failure("Permission denied")).contains("Ports below 1024");

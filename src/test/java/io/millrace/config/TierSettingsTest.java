@@ -72,8 +72,8 @@ class TierSettingsTest {
     @Test
     void nothingIsCopiedLaterThanItGoesFromTheDisks() {
         assertThat(complaint("remote.copy.lag.ms", "100000", "local.retention.ms", "1000"))
-                .hasValueSatisfying(
-                        sentence -> assertThat(sentence).startsWith("remote.copy.lag.ms (100000) must not be greater than"));
+                .hasValueSatisfying(sentence ->
+                        assertThat(sentence).startsWith("remote.copy.lag.ms (100000) must not be greater than"));
         assertThat(complaint("remote.copy.lag.ms", "1000", "local.retention.ms", "1000"))
                 .isEmpty();
         assertThat(complaint("remote.copy.lag.ms", "-1", "remote.copy.lag.bytes", "-1"))

@@ -52,7 +52,8 @@ public final class HeapAccount {
         String used = Amounts.bytes(usedBytes());
         if (budget.isHeapLow() || !(configured || budget.fits(limitBytes - usedBytes()))) {
             HeapAccount largest = budget.largest();
-            return ("Cannot %s: the broker's heap of %s is nearly full. It holds %s of %s (%s is %s)%s. Delete" + " unused resources, or increase the heap (MILLRACE_HEAP).")
+            return ("Cannot %s: the broker's heap of %s is nearly full. It holds %s of %s (%s is %s)%s. Delete"
+                            + " unused resources, or increase the heap (MILLRACE_HEAP).")
                     .formatted(
                             action,
                             Amounts.bytes(budget.maxHeapBytes()),
@@ -65,7 +66,8 @@ public final class HeapAccount {
                                     : " and " + Amounts.bytes(largest.usedBytes()) + " of "
                                             + largest.use.description());
         }
-        return ("Cannot %s: the broker holds %s of %s, and %s is %s. Delete unused resources, raise that" + " limit, or increase the heap (MILLRACE_HEAP).")
+        return ("Cannot %s: the broker holds %s of %s, and %s is %s. Delete unused resources, raise that"
+                        + " limit, or increase the heap (MILLRACE_HEAP).")
                 .formatted(action, used, use.description(), use.setting(), Amounts.bytes(limitBytes));
     }
 

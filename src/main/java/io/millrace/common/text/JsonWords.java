@@ -21,11 +21,12 @@ public final class JsonWords {
     public static String plain(String message) {
         String seen = CONTROL.matcher(message)
                 .replaceFirst(
-                        "A string contains an unescaped line break, tab or other control character (code $1); escape" + " it as \\\\n, \\\\t or \\\\uXXXX");
+                        "A string contains an unescaped line break, tab or other control character (code $1); escape"
+                                + " it as \\\\n, \\\\t or \\\\uXXXX");
         seen = NOT_UTF_8
                 .matcher(seen)
-                .replaceFirst(
-                        "The text is not valid UTF-8 (byte $2); encode it as UTF-8, or specify its charset in the" + " Content-Type header");
+                .replaceFirst("The text is not valid UTF-8 (byte $2); encode it as UTF-8, or specify its charset in the"
+                        + " Content-Type header");
         seen = seen.replace("in VALUE_STRING", "in a string")
                 .replace("end-of-input", "end")
                 .replaceAll("\\(CTRL-CHAR, (code \\d+)\\)", "$1");

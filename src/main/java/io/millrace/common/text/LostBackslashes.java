@@ -35,6 +35,7 @@ public final class LostBackslashes {
                 .collect(Collectors.joining(", "));
         return paths.isEmpty()
                 ? Optional.empty()
-                : Optional.of("Unescaped backslashes are dropped in " + file + ": " + paths + ". Use double backslashes or forward slashes: C:\\\\data or C:/data.");
+                : Optional.of("Unescaped backslashes are dropped in " + file + ": " + paths
+                        + ". Use double backslashes or forward slashes: C:\\\\data or C:/data.");
     }
 }

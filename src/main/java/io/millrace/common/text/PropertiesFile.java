@@ -52,7 +52,9 @@ public final class PropertiesFile {
         try {
             properties.load(new StringReader(prepared.apply(text(utf8))));
         } catch (IllegalArgumentException badEscape) {
-            throw new UnreadableTextException("a \\u escape is not followed by four hexadecimal digits. In a path, use double backslashes" + " or forward slashes");
+            throw new UnreadableTextException(
+                    "a \\u escape is not followed by four hexadecimal digits. In a path, use double backslashes"
+                            + " or forward slashes");
         }
         Map<String, String> values = new LinkedHashMap<>();
         for (String name : properties.stringPropertyNames()) {
@@ -84,8 +86,8 @@ public final class PropertiesFile {
             if (seen.startsWith("#") || seen.startsWith("!")) {
                 return line;
             }
-            throw new UnreadableTextException(
-                    "line " + number + " is not valid UTF-8. Save the file as UTF-8, or escape the character as \\uXXXX");
+            throw new UnreadableTextException("line " + number
+                    + " is not valid UTF-8. Save the file as UTF-8, or escape the character as \\uXXXX");
         }
     }
 }

@@ -30,15 +30,19 @@ public final class AccessKeys {
                         STRING,
                         "",
                         new ValueRule(
-                                "org.apache.kafka.metadata.authorizer.StandardAuthorizer or empty (custom authorizers are not" + " supported)",
+                                "org.apache.kafka.metadata.authorizer.StandardAuthorizer or empty (custom authorizers are not"
+                                        + " supported)",
                                 value -> ((String) value).isBlank() || KAFKAS.contains(((String) value).trim())),
-                        "The authorizer. Set it to org.apache.kafka.metadata.authorizer.StandardAuthorizer to enforce" + " ACLs, which you manage with kafka-acls.sh or 'millrace acl'. If empty, all operations are" + " allowed."),
+                        "The authorizer. Set it to org.apache.kafka.metadata.authorizer.StandardAuthorizer to enforce"
+                                + " ACLs, which you manage with kafka-acls.sh or 'millrace acl'. If empty, all operations are"
+                                + " allowed."),
                 broker(
                         "super.users",
                         STRING,
                         "",
                         PRINCIPALS,
-                        "The users, groups and roles that are allowed all operations regardless of ACLs, for example" + " User:ann;Group:admins;Role:operator."),
+                        "The users, groups and roles that are allowed all operations regardless of ACLs, for example"
+                                + " User:ann;Group:admins;Role:operator."),
                 broker(
                         "anonymous.principal",
                         STRING,
@@ -46,13 +50,15 @@ public final class AccessKeys {
                         new ValueRule(
                                 "a principal such as User:guest",
                                 value -> ((String) value).trim().indexOf(':') > 0),
-                        "The principal of unauthenticated clients. With a listener prefix, it applies to the clients" + " of that listener."),
+                        "The principal of unauthenticated clients. With a listener prefix, it applies to the clients"
+                                + " of that listener."),
                 broker(
                         "allow.everyone.if.no.acl.found",
                         BOOLEAN,
                         "false",
                         any(),
-                        "Whether all principals are allowed all operations on a topic, group or other resource that" + " has no ACLs."));
+                        "Whether all principals are allowed all operations on a topic, group or other resource that"
+                                + " has no ACLs."));
     }
 
     /** The principals of a list. People write the type of users in more ways than one. */

@@ -24,13 +24,15 @@ final class AuditKeys {
                         LIST,
                         "",
                         someOfInAnyCase("topic", "file"),
-                        "The destinations of the audit log: topic (__millrace_audit), file, or both. If empty, the" + " audit log is disabled unless audit.file is set."),
+                        "The destinations of the audit log: topic (__millrace_audit), file, or both. If empty, the"
+                                + " audit log is disabled unless audit.file is set."),
                 broker(
                         "audit.file",
                         STRING,
                         "",
                         any(),
-                        "The path of the audit log file, which has one JSON object per line and is accessible only to" + " its owner. If empty, audit/events.json in the first log directory is used."),
+                        "The path of the audit log file, which has one JSON object per line and is accessible only to"
+                                + " its owner. If empty, audit/events.json in the first log directory is used."),
                 broker(
                         "audit.file.max.bytes",
                         LONG,
@@ -48,18 +50,22 @@ final class AuditKeys {
                         LIST,
                         "management,authenticate,admin",
                         someOfInAnyCase("management", "authenticate", "admin", "produce", "consume", "describe"),
-                        "The event categories to log: management (changes to topics, configs and groups)," + " authenticate (authentication attempts), admin (changes to users, ACLs, quotas and brokers)," + " produce, consume and describe. Denied requests are always logged."),
+                        "The event categories to log: management (changes to topics, configs and groups),"
+                                + " authenticate (authentication attempts), admin (changes to users, ACLs, quotas and brokers),"
+                                + " produce, consume and describe. Denied requests are always logged."),
                 broker(
                         "audit.exclude.principals",
                         STRING,
                         "",
                         AccessKeys.PRINCIPALS,
-                        "The principals to exclude from the audit log, for example User:ann;User:bob. Their denied" + " requests are still logged."),
+                        "The principals to exclude from the audit log, for example User:ann;User:bob. Their denied"
+                                + " requests are still logged."),
                 broker(
                         "audit.required",
                         BOOLEAN,
                         "false",
                         any(),
-                        "Whether to reject changes while their audit events cannot be written. Produce requests are" + " still accepted."));
+                        "Whether to reject changes while their audit events cannot be written. Produce requests are"
+                                + " still accepted."));
     }
 }

@@ -14,14 +14,24 @@ final class CleanerKeys {
 
     static List<ConfigKey> all() {
         return List.of(
-                broker("log.cleaner.threads", INT, "1", between(1, 64), "The number of log cleaner threads. Each compacts one log at a time."),
+                broker(
+                        "log.cleaner.threads",
+                        INT,
+                        "1",
+                        between(1, 64),
+                        "The number of log cleaner threads. Each compacts one log at a time."),
                 broker(
                         "log.cleaner.dedupe.buffer.size",
                         LONG,
                         "16777216",
                         atLeast(1 << 16),
                         "The memory for key deduplication during compaction, shared by all log cleaner threads."),
-                broker("log.cleaner.backoff.ms", LONG, "15000", atLeast(0), "The time that the log cleaner waits when no log needs compaction.")
+                broker(
+                                "log.cleaner.backoff.ms",
+                                LONG,
+                                "15000",
+                                atLeast(0),
+                                "The time that the log cleaner waits when no log needs compaction.")
                         .dynamic());
     }
 }

@@ -22,12 +22,15 @@ final class ClientMetricKeys {
                         LIST,
                         "",
                         ValueRule.any(),
-                        "The name prefixes of the client metrics to collect, for example org.apache.kafka.producer.;" + " use * for all metrics."),
+                        "The name prefixes of the client metrics to collect, for example org.apache.kafka.producer.;"
+                                + " use * for all metrics."),
                 ConfigKey.group(
                         "match",
                         LIST,
                         "",
                         ValueRule.clientMatch(),
-                        "The clients that the subscription applies to, as NAME=REGEX pairs that must all match. NAME" + " is client_id, client_instance_id, client_software_name, client_software_version," + " client_source_address or client_source_port."));
+                        "The clients that the subscription applies to, as NAME=REGEX pairs that must all match. NAME"
+                                + " is client_id, client_instance_id, client_software_name, client_software_version,"
+                                + " client_source_address or client_source_port."));
     }
 }

@@ -90,7 +90,10 @@ public final class ConfigTable {
     public String unknown(String name) {
         Optional<String> reason = this == BROKER ? KafkaKeys.reason(name) : Optional.empty();
         if (reason.isPresent()) {
-            return name + " is a Kafka config that has no effect in Millrace: " + reason.get() + "." + nearest(name).map(near -> " The closest supported config is " + near + ".").orElse("");
+            return name + " is a Kafka config that has no effect in Millrace: " + reason.get() + "."
+                    + nearest(name)
+                            .map(near -> " The closest supported config is " + near + ".")
+                            .orElse("");
         }
         String hint = nearest(name).map(near -> " Did you mean " + near + "?").orElse("");
         return "Unknown config key " + name + "." + hint;

@@ -109,7 +109,10 @@ public enum ConfigType {
         }
         return switch (this) {
             case INT ->
-                "an integer " + (allowed.startsWith(AT_LEAST) ? "between " + allowed.substring(AT_LEAST.length()) + " and " + Integer.MAX_VALUE : allowed);
+                "an integer "
+                        + (allowed.startsWith(AT_LEAST)
+                                ? "between " + allowed.substring(AT_LEAST.length()) + " and " + Integer.MAX_VALUE
+                                : allowed);
             case LONG -> "an integer " + allowed.replace(AT_LEAST, "of " + AT_LEAST);
             case DOUBLE -> "a number " + allowed.replace(AT_LEAST, "of " + AT_LEAST);
             default -> allowed;

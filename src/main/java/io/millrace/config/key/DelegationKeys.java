@@ -19,7 +19,8 @@ final class DelegationKeys {
                                 PASSWORD,
                                 "",
                                 any(),
-                                "The secret key from which the HMACs of delegation tokens are derived. It must be the same on" + " all brokers. If not set, delegation tokens are disabled.")
+                                "The secret key from which the HMACs of delegation tokens are derived. It must be the same on"
+                                        + " all brokers. If not set, delegation tokens are disabled.")
                         .unset()
                         .confidential(),
                 broker(

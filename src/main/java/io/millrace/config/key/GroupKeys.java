@@ -39,14 +39,16 @@ final class GroupKeys {
                         INT,
                         "3000",
                         atLeast(0),
-                        "The time that the coordinator waits for more members to join an empty group before the first" + " rebalance."),
+                        "The time that the coordinator waits for more members to join an empty group before the first"
+                                + " rebalance."),
                 broker("group.max.size", INT, "2147483647", atLeast(1), "The maximum number of members in a group."),
                 broker(
                         "group.consumer.session.timeout.ms",
                         INT,
                         "45000",
                         atLeast(1),
-                        "The time without a heartbeat after which a member is removed from a group that uses the" + " consumer protocol."),
+                        "The time without a heartbeat after which a member is removed from a group that uses the"
+                                + " consumer protocol."),
                 broker(
                         "group.consumer.heartbeat.interval.ms",
                         INT,
@@ -82,7 +84,8 @@ final class GroupKeys {
                                 INT,
                                 "0",
                                 atLeast(0),
-                                "The minimum time between assignment updates for a group that uses the consumer protocol." + " Membership changes during this time are applied in the next update.")
+                                "The minimum time between assignment updates for a group that uses the consumer protocol."
+                                        + " Membership changes during this time are applied in the next update.")
                         .dynamic(),
                 broker(
                         "group.consumer.min.assignment.interval.ms",
@@ -107,7 +110,8 @@ final class GroupKeys {
                         STRING,
                         "bidirectional",
                         oneOfInAnyCase("bidirectional", "upgrade", "downgrade", "disabled"),
-                        "The directions in which a group with active members can migrate between the classic protocol" + " and the consumer protocol."),
+                        "The directions in which a group with active members can migrate between the classic protocol"
+                                + " and the consumer protocol."),
                 broker(
                         "group.alert.check.interval.ms",
                         INT,
@@ -131,19 +135,22 @@ final class GroupKeys {
                         LONG,
                         "180000",
                         atLeast(0),
-                        "The time that a group with members and lag can go without committing a new offset before an" + " alert is raised."),
+                        "The time that a group with members and lag can go without committing a new offset before an"
+                                + " alert is raised."),
                 broker(
                         "group.alert.retention.ms",
                         LONG,
                         "3600000",
                         atLeast(0),
-                        "An alert is raised if retention is expected to delete a group's unconsumed records within" + " this time."),
+                        "An alert is raised if retention is expected to delete a group's unconsumed records within"
+                                + " this time."),
                 broker(
                         "group.alert.rebalances.per.hour",
                         INT,
                         "1",
                         atLeast(0),
-                        "The maximum number of rebalances per hour that failed or slow members can cause in a group" + " before an alert is raised. Members that join or leave normally are not counted."),
+                        "The maximum number of rebalances per hour that failed or slow members can cause in a group"
+                                + " before an alert is raised. Members that join or leave normally are not counted."),
                 broker(
                         "group.alert.clear.ms",
                         LONG,
@@ -161,7 +168,8 @@ final class GroupKeys {
                         INT,
                         "10080",
                         atLeast(1),
-                        "The retention time for the committed offsets of an empty group, and for those of topics that" + " a group no longer subscribes to."),
+                        "The retention time for the committed offsets of an empty group, and for those of topics that"
+                                + " a group no longer subscribes to."),
                 broker(
                         "offsets.retention.check.interval.ms",
                         LONG,

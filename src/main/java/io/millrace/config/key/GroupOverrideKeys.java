@@ -31,7 +31,8 @@ final class GroupOverrideKeys {
                         "consumer.session.timeout.ms",
                         "45000",
                         1,
-                        "The time without a heartbeat after which a member is removed from the group, with the" + " consumer protocol."),
+                        "The time without a heartbeat after which a member is removed from the group, with the"
+                                + " consumer protocol."),
                 ofNode(
                         "consumer.heartbeat.interval.ms",
                         "5000",
@@ -46,8 +47,16 @@ final class GroupOverrideKeys {
 
     private static List<ConfigKey> share() {
         return List.of(
-                ofNode("share.session.timeout.ms", "45000", 1, "The time without a heartbeat after which a member is removed from the share group."),
-                ofNode("share.heartbeat.interval.ms", "5000", 1, "The heartbeat interval for members of the share group."),
+                ofNode(
+                        "share.session.timeout.ms",
+                        "45000",
+                        1,
+                        "The time without a heartbeat after which a member is removed from the share group."),
+                ofNode(
+                        "share.heartbeat.interval.ms",
+                        "5000",
+                        1,
+                        "The heartbeat interval for members of the share group."),
                 ofNode(
                         "share.assignment.interval.ms",
                         "1000",
@@ -58,24 +67,31 @@ final class GroupOverrideKeys {
                         "30000",
                         1000,
                         "The time for which a delivered record is locked to the consumer that acquired it."),
-                ofNode("share.delivery.count.limit", "5", 2, "The maximum number of times that a record is delivered before it is treated as rejected."),
+                ofNode(
+                        "share.delivery.count.limit",
+                        "5",
+                        2,
+                        "The maximum number of times that a record is delivered before it is treated as rejected."),
                 ofNode(
                         "share.partition.max.record.locks",
                         "2000",
                         100,
-                        "The maximum number of records per partition that the group's consumers can have acquired at" + " the same time."),
+                        "The maximum number of records per partition that the group's consumers can have acquired at"
+                                + " the same time."),
                 group(
                         "share.auto.offset.reset",
                         STRING,
                         "latest",
                         ValueRule.offsetReset(),
-                        "The start offset of a new share group: earliest, latest, or by_duration with an ISO 8601" + " duration, such as by_duration:PT1H for one hour ago."),
+                        "The start offset of a new share group: earliest, latest, or by_duration with an ISO 8601"
+                                + " duration, such as by_duration:PT1H for one hour ago."),
                 group(
                         "share.isolation.level",
                         STRING,
                         "read_uncommitted",
                         oneOf("read_committed", "read_uncommitted"),
-                        "Whether the share group receives records of open and aborted transactions (read_uncommitted)" + " or not (read_committed)."),
+                        "Whether the share group receives records of open and aborted transactions (read_uncommitted)"
+                                + " or not (read_committed)."),
                 group(
                         "share.renew.acknowledge.enable",
                         BOOLEAN,
@@ -94,7 +110,12 @@ final class GroupOverrideKeys {
                         "2",
                         atLeast(1),
                         "The factor by which the backoff grows with each further delivery attempt."),
-                group("share.retry.backoff.max.ms", INT, "60000", atLeast(0), "The maximum backoff before a released record is redelivered."));
+                group(
+                        "share.retry.backoff.max.ms",
+                        INT,
+                        "60000",
+                        atLeast(0),
+                        "The maximum backoff before a released record is redelivered."));
     }
 
     private static List<ConfigKey> deadLetters() {
@@ -104,24 +125,32 @@ final class GroupOverrideKeys {
                         STRING,
                         "",
                         ValueRule.notInternalTopic(),
-                        "The dead-letter queue (DLQ) topic for the group's failed records. The topic must have" + " errors.deadletterqueue.group.enable=true. If empty, the group has no DLQ."),
+                        "The dead-letter queue (DLQ) topic for the group's failed records. The topic must have"
+                                + " errors.deadletterqueue.group.enable=true. If empty, the group has no DLQ."),
                 group(
                         "errors.deadletterqueue.copy.record.enable",
                         BOOLEAN,
                         "true",
                         any(),
-                        "Whether a DLQ record contains the key, value and headers of the original record. If false," + " it contains only the location of the original."),
+                        "Whether a DLQ record contains the key, value and headers of the original record. If false,"
+                                + " it contains only the location of the original."),
                 group(
                         "share.deadletter.max.per.minute",
                         INT,
                         "1000",
                         atLeast(1),
-                        "The maximum number of records that a share group can send to the DLQ per minute on each" + " broker. Above this rate, the broker assumes that a downstream dependency is down: further" + " records back off for share.retry.backoff.max.ms and get another delivery attempt."));
+                        "The maximum number of records that a share group can send to the DLQ per minute on each"
+                                + " broker. Above this rate, the broker assumes that a downstream dependency is down: further"
+                                + " records back off for share.retry.backoff.max.ms and get another delivery attempt."));
     }
 
     private static List<ConfigKey> streams() {
         return List.of(
-                ofNode("streams.session.timeout.ms", "45000", 1, "The time without a heartbeat after which a member is removed from the streams group."),
+                ofNode(
+                        "streams.session.timeout.ms",
+                        "45000",
+                        1,
+                        "The time without a heartbeat after which a member is removed from the streams group."),
                 ofNode(
                         "streams.heartbeat.interval.ms",
                         "5000",
@@ -154,7 +183,12 @@ final class GroupOverrideKeys {
                                 ValueRule.distinctNames(),
                                 "The client tags used for rack-aware placement of standby replicas.")
                         .fallsBackTo("group.streams.rack.aware.assignment.tags"),
-                group("streams.assignor.name", STRING, "sticky", oneOf("sticky"), "The task assignor of the streams group.")
+                group(
+                                "streams.assignor.name",
+                                STRING,
+                                "sticky",
+                                oneOf("sticky"),
+                                "The task assignor of the streams group.")
                         .fallsBackTo("group.streams.assignors"));
     }
 
@@ -169,7 +203,12 @@ final class GroupOverrideKeys {
                         .concealed(),
                 group("streams.num.warmup.replicas", INT, "2", atLeast(0), INTERNAL)
                         .concealed(),
-                group("streams.acceptable.recovery.lag", LONG, "10000", atLeast(0), "The acceptable recovery lag that is sent to the group's members, as in Kafka.")
+                group(
+                                "streams.acceptable.recovery.lag",
+                                LONG,
+                                "10000",
+                                atLeast(0),
+                                "The acceptable recovery lag that is sent to the group's members, as in Kafka.")
                         .concealed(),
                 group(
                                 "streams.task.offset.interval.ms",

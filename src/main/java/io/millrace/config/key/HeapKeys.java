@@ -19,7 +19,8 @@ final class HeapKeys {
                         LONG,
                         "-1",
                         atLeast(-1),
-                        "The maximum heap that this broker uses for %s. If -1, the limit is %d%% of the heap.".formatted(use.description(), use.defaultPercent())))
+                        "The maximum heap that this broker uses for %s. If -1, the limit is %d%% of the heap."
+                                .formatted(use.description(), use.defaultPercent())))
                 .toList();
     }
 }

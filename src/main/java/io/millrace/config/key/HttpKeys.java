@@ -22,13 +22,17 @@ final class HttpKeys {
                         STRING,
                         "127.0.0.1",
                         any(),
-                        "The address that the HTTP server binds to. If empty, it binds to all interfaces. If it is" + " reachable from the network, enable http.tls and http.login, because otherwise any client" + " can read and change all data."),
+                        "The address that the HTTP server binds to. If empty, it binds to all interfaces. If it is"
+                                + " reachable from the network, enable http.tls and http.login, because otherwise any client"
+                                + " can read and change all data."),
                 broker(
                         "http.allowed.hosts",
                         LIST,
                         "",
                         any(),
-                        "The host names that the HTTP server accepts while it is bound to a loopback address, in" + " addition to localhost and IP addresses. Add the name of a reverse proxy here. This check" + " protects against DNS rebinding attacks."),
+                        "The host names that the HTTP server accepts while it is bound to a loopback address, in"
+                                + " addition to localhost and IP addresses. Add the name of a reverse proxy here. This check"
+                                + " protects against DNS rebinding attacks."),
                 broker(
                         "http.port",
                         INT,
@@ -40,27 +44,39 @@ final class HttpKeys {
                         INT,
                         "-1",
                         between(-1, 65_535),
-                        "An additional HTTP port for schema registry clients that expect a dedicated port, usually" + " 8081. If -1, it is disabled. The schema registry is also available on http.port."),
+                        "An additional HTTP port for schema registry clients that expect a dedicated port, usually"
+                                + " 8081. If -1, it is disabled. The schema registry is also available on http.port."),
                 broker(
                                 "http.tls",
                                 BOOLEAN,
                                 "",
                                 any(),
-                                "Whether the HTTP server uses TLS. It uses the ssl.* configs, which you can override with the" + " http. prefix, as in http.ssl.keystore.location. If not set, TLS is enabled when HTTP has" + " its own keystore.")
+                                "Whether the HTTP server uses TLS. It uses the ssl.* configs, which you can override with the"
+                                        + " http. prefix, as in http.ssl.keystore.location. If not set, TLS is enabled when HTTP has"
+                                        + " its own keystore.")
                         .unset(),
                 broker(
                         "http.login",
                         BOOLEAN,
                         "false",
                         any(),
-                        "Whether HTTP requests require authentication: HTTP Basic with the credentials of a user" + " ('millrace user create'), an OAuth bearer token (see sasl.oauthbearer.jwks.endpoint.url)," + " or a client certificate if ssl.client.auth requests one. Health checks never require" + " authentication."),
-                broker("http.instances", INT, "2", between(1, 64), "The number of event loops that serve HTTP requests."),
+                        "Whether HTTP requests require authentication: HTTP Basic with the credentials of a user"
+                                + " ('millrace user create'), an OAuth bearer token (see sasl.oauthbearer.jwks.endpoint.url),"
+                                + " or a client certificate if ssl.client.auth requests one. Health checks never require"
+                                + " authentication."),
+                broker(
+                        "http.instances",
+                        INT,
+                        "2",
+                        between(1, 64),
+                        "The number of event loops that serve HTTP requests."),
                 broker(
                         "http.read.only",
                         BOOLEAN,
                         "false",
                         any(),
-                        "Whether to reject all HTTP requests that change records, topics, configs, groups or any" + " other state."),
+                        "Whether to reject all HTTP requests that change records, topics, configs, groups or any"
+                                + " other state."),
                 broker(
                         "http.max.body.bytes",
                         INT,
@@ -72,7 +88,8 @@ final class HttpKeys {
                         INT,
                         "67108864",
                         between(1024, Integer.MAX_VALUE),
-                        "The maximum number of bytes that all HTTP requests and HTTP consumers can buffer on this" + " broker. Above this limit, requests receive status 503."),
+                        "The maximum number of bytes that all HTTP requests and HTTP consumers can buffer on this"
+                                + " broker. Above this limit, requests receive status 503."),
                 broker(
                         "http.consumers.max",
                         INT,
@@ -90,7 +107,8 @@ final class HttpKeys {
                                 LIST,
                                 "",
                                 namedAddresses(),
-                                "The consoles of other clusters that this console links to, for example" + " staging=https://staging.example.org:8080.")
+                                "The consoles of other clusters that this console links to, for example"
+                                        + " staging=https://staging.example.org:8080.")
                         .dynamic(),
                 broker(
                         "http.searches.max",
@@ -103,7 +121,8 @@ final class HttpKeys {
                         INT,
                         "20",
                         between(0, 100_000),
-                        "The number of partitions for which /metrics exports per-partition series. The busiest" + " partitions are selected. If 0, none are exported."),
+                        "The number of partitions for which /metrics exports per-partition series. The busiest"
+                                + " partitions are selected. If 0, none are exported."),
                 broker(
                         "http.metrics.open",
                         BOOLEAN,

@@ -24,7 +24,8 @@ record KafkaFeatures(String reason, List<String> names) {
             new KafkaFeatures("listeners accept clients once the broker is ready", List.of("early.start.listeners")),
             new KafkaFeatures("passwords are not stored in ZooKeeper", List.of("password.encoder.")),
             new KafkaFeatures(
-                    "TLS is provided by BoringSSL or the JDK's default provider", List.of("security.providers", "ssl.")),
+                    "TLS is provided by BoringSSL or the JDK's default provider",
+                    List.of("security.providers", "ssl.")),
             new KafkaFeatures("this config cannot be overridden per listener", List.of("listener.name.")),
             new KafkaFeatures(
                     "tiered storage does not need it",

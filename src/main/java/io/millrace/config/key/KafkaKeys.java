@@ -14,10 +14,12 @@ public final class KafkaKeys {
 
     private static final String THREADS = "this work runs on event loops, partition owners and their thread pools";
     private static final String QUORUM =
-            "brokers discover each other through the cluster config and form the metadata quorum without" + " separate controllers";
+            "brokers discover each other through the cluster config and form the metadata quorum without"
+                    + " separate controllers";
     private static final String COPYING = "followers replicate at their own rate, in fixed-size chunks";
     private static final String UNHURRIED = "this work runs on demand, not at a configured interval";
-    private static final String METRICS = "metrics are exported at /metrics, and Kafka metrics reporters are not supported";
+    private static final String METRICS =
+            "metrics are exported at /metrics, and Kafka metrics reporters are not supported";
     private static final String LIMITS = "this limit is not supported";
     private static final String ONE_ASSIGNOR = "streams groups have a single assignor";
 

@@ -46,7 +46,12 @@ final class LogKeys {
 
     private static List<ConfigKey> own() {
         return List.of(
-                broker("log.roll.hours", INT, "168", atLeast(1), "The maximum age of the active segment, in hours. It is used only if log.roll.ms is not set."),
+                broker(
+                        "log.roll.hours",
+                        INT,
+                        "168",
+                        atLeast(1),
+                        "The maximum age of the active segment, in hours. It is used only if log.roll.ms is not set."),
                 broker(
                         "log.roll.jitter.hours",
                         INT,
@@ -61,7 +66,13 @@ final class LogKeys {
                                 "The retention time in minutes. It is used only if log.retention.ms is not set.")
                         .unset()
                         .fallsBackTo("log.retention.hours", 60),
-                broker("log.retention.hours", INT, "168", any(), "The retention time in hours. It is used only if neither log.retention.ms nor" + " log.retention.minutes is set."),
+                broker(
+                        "log.retention.hours",
+                        INT,
+                        "168",
+                        any(),
+                        "The retention time in hours. It is used only if neither log.retention.ms nor"
+                                + " log.retention.minutes is set."),
                 broker(
                         "log.retention.check.interval.ms",
                         LONG,
@@ -79,14 +90,17 @@ final class LogKeys {
                                 LONG,
                                 "0",
                                 atLeast(0),
-                                "The free space to reserve on the disk of each log directory for writes other than produce" + " requests. Producers are throttled below twice this value, and rejected below this value. If" + " 0, producers can fill the disk.")
+                                "The free space to reserve on the disk of each log directory for writes other than produce"
+                                        + " requests. Producers are throttled below twice this value, and rejected below this value. If"
+                                        + " 0, producers can fill the disk.")
                         .dynamic(),
                 broker(
                         "log.scrub.interval.ms",
                         LONG,
                         "604800000",
                         atLeast(60_000),
-                        "The interval at which a background scan reads all records to detect corruption. Records that" + " existed at startup are scanned once shortly after it."),
+                        "The interval at which a background scan reads all records to detect corruption. Records that"
+                                + " existed at startup are scanned once shortly after it."),
                 broker(
                         "log.scrub.bytes.per.second",
                         LONG,

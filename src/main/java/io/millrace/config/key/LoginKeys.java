@@ -24,14 +24,19 @@ final class LoginKeys {
                                 LIST,
                                 "",
                                 any(),
-                                "The SASL mechanisms enabled on SASL_SSL and SASL_PLAINTEXT listeners: SCRAM-SHA-512," + " SCRAM-SHA-256, PLAIN, and OAUTHBEARER if sasl.oauthbearer.jwks.endpoint.url is set. If not" + " set, all of them are enabled, but PLAIN and OAUTHBEARER only over TLS or from localhost.")
+                                "The SASL mechanisms enabled on SASL_SSL and SASL_PLAINTEXT listeners: SCRAM-SHA-512,"
+                                        + " SCRAM-SHA-256, PLAIN, and OAUTHBEARER if sasl.oauthbearer.jwks.endpoint.url is set. If not"
+                                        + " set, all of them are enabled, but PLAIN and OAUTHBEARER only over TLS or from localhost.")
                         .unset(),
                 broker(
                                 "sasl.jaas.config",
                                 PASSWORD,
                                 "",
                                 any(),
-                                "The JAAS configuration that defines SASL/PLAIN users in addition to those created with" + " 'millrace user create'. For example," + " org.apache.kafka.common.security.plain.PlainLoginModule required user_ann=\"password\";" + " defines the user ann.")
+                                "The JAAS configuration that defines SASL/PLAIN users in addition to those created with"
+                                        + " 'millrace user create'. For example,"
+                                        + " org.apache.kafka.common.security.plain.PlainLoginModule required user_ann=\"password\";"
+                                        + " defines the user ann.")
                         .unset()
                         .confidential(),
                 broker(
@@ -39,13 +44,15 @@ final class LoginKeys {
                         LONG,
                         "0",
                         atLeast(0),
-                        "The time after which a client must re-authenticate on an open connection. If 0," + " re-authentication is not required."),
+                        "The time after which a client must re-authenticate on an open connection. If 0,"
+                                + " re-authentication is not required."),
                 broker(
                         "connection.failed.authentication.delay.ms",
                         INT,
                         "100",
                         between(0, 60_000),
-                        "The delay before the broker responds to a failed authentication. It doubles with each" + " failure from the same IP address, up to 5 seconds."),
+                        "The delay before the broker responds to a failed authentication. It doubles with each"
+                                + " failure from the same IP address, up to 5 seconds."),
                 broker(
                         "sasl.server.max.receive.size",
                         INT,
@@ -57,13 +64,15 @@ final class LoginKeys {
                         BOOLEAN,
                         "false",
                         any(),
-                        "Whether the broker is intentionally reachable from the network without authentication. If" + " false, such a broker shows a warning at startup, at /ready and in the console."),
+                        "Whether the broker is intentionally reachable from the network without authentication. If"
+                                + " false, such a broker shows a warning at startup, at /ready and in the console."),
                 broker(
                                 "security.secrets.dir",
                                 STRING,
                                 "",
                                 any(),
-                                "The directory that holds the broker's generated TLS keys and initial credentials. It is set" + " by 'millrace start --listen'.")
+                                "The directory that holds the broker's generated TLS keys and initial credentials. It is set"
+                                        + " by 'millrace start --listen'.")
                         .unset(),
                 broker(
                         "login.timeout.ms",

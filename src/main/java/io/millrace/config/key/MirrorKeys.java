@@ -11,12 +11,13 @@ final class MirrorKeys {
     private MirrorKeys() {}
 
     static List<ConfigKey> all() {
-        return List.of(
-                broker(
-                        "mirror.settings.dir",
-                        STRING,
-                        "",
-                        any(),
-                        "The directory with local configs for mirror links, one LINK.properties file per link. Its" + " values, such as passwords, override the link's configs on this broker and are not stored in" + " the cluster metadata. If empty, no local configs are read."));
+        return List.of(broker(
+                "mirror.settings.dir",
+                STRING,
+                "",
+                any(),
+                "The directory with local configs for mirror links, one LINK.properties file per link. Its"
+                        + " values, such as passwords, override the link's configs on this broker and are not stored in"
+                        + " the cluster metadata. If empty, no local configs are read."));
     }
 }

@@ -22,36 +22,57 @@ public final class NodeKeys {
 
     static List<ConfigKey> all() {
         return List.of(
-                broker("node.id", INT, "1", atLeast(0), "The node ID of this broker. It must be unique within the cluster."),
+                broker(
+                        "node.id",
+                        INT,
+                        "1",
+                        atLeast(0),
+                        "The node ID of this broker. It must be unique within the cluster."),
                 broker(
                         "listeners",
                         LIST,
                         "PLAINTEXT://127.0.0.1:9092",
                         any(),
-                        "The addresses on which the broker accepts Kafka clients, as a comma-separated list of" + " NAME://host:port. An empty host binds to all interfaces."),
+                        "The addresses on which the broker accepts Kafka clients, as a comma-separated list of"
+                                + " NAME://host:port. An empty host binds to all interfaces."),
                 broker(
                                 "advertised.listeners",
                                 LIST,
                                 "",
                                 any(),
-                                "The addresses that are advertised to clients, one per listener name. If not set, the" + " listener's host is advertised. A listener that binds to all interfaces advertises the" + " address that the client connected to.")
+                                "The addresses that are advertised to clients, one per listener name. If not set, the"
+                                        + " listener's host is advertised. A listener that binds to all interfaces advertises the"
+                                        + " address that the client connected to.")
                         .unset(),
-                broker("log.dirs", LIST, "data", any(), "The comma-separated list of directories in which partition data is stored."),
+                broker(
+                        "log.dirs",
+                        LIST,
+                        "data",
+                        any(),
+                        "The comma-separated list of directories in which partition data is stored."),
                 broker(
                                 "metadata.log.dir",
                                 STRING,
                                 "",
                                 any(),
-                                "The directory of Kafka's metadata log, when the broker starts on Kafka's data directories" + " and that log is not in log.dirs. The broker records new leader epochs there so that you can" + " roll back to Kafka.")
+                                "The directory of Kafka's metadata log, when the broker starts on Kafka's data directories"
+                                        + " and that log is not in log.dirs. The broker records new leader epochs there so that you can"
+                                        + " roll back to Kafka.")
                         .unset(),
-                broker("broker.rack", STRING, "", any(), "The rack or availability zone of this broker. It is reported to clients.")
+                broker(
+                                "broker.rack",
+                                STRING,
+                                "",
+                                any(),
+                                "The rack or availability zone of this broker. It is reported to clients.")
                         .unset(),
                 broker(
                                 "replica.selector.class",
                                 STRING,
                                 LEADER,
                                 oneOf(LEADER, RACK_AWARE),
-                                "The policy that selects the replica from which consumers with client.rack fetch: the leader," + " or an in-sync replica in the consumer's rack if there is one.")
+                                "The policy that selects the replica from which consumers with client.rack fetch: the leader,"
+                                        + " or an in-sync replica in the consumer's rack if there is one.")
                         .unset(),
                 broker(
                         "auto.create.topics.enable",
@@ -60,7 +81,12 @@ public final class NodeKeys {
                         any(),
                         "Whether a topic is created automatically when a client requests one that does not exist."),
                 broker("delete.topic.enable", BOOLEAN, "true", any(), "Whether topics can be deleted."),
-                broker("num.partitions", INT, "1", atLeast(1), "The number of partitions for topics that are created without a partition count."),
+                broker(
+                        "num.partitions",
+                        INT,
+                        "1",
+                        atLeast(1),
+                        "The number of partitions for topics that are created without a partition count."),
                 broker(
                         "logging.format",
                         STRING,
@@ -78,7 +104,8 @@ public final class NodeKeys {
                         LONG,
                         "30000",
                         atLeast(1),
-                        "The time after which a follower that has not caught up is removed from the ISR. A leader" + " whose disk I/O is stalled for this time resigns leadership."),
+                        "The time after which a follower that has not caught up is removed from the ISR. A leader"
+                                + " whose disk I/O is stalled for this time resigns leadership."),
                 broker(
                         "num.network.threads",
                         INT,
@@ -90,7 +117,9 @@ public final class NodeKeys {
                                 INT,
                                 "1",
                                 between(1, 256),
-                                "The number of partition owners, among which the broker's partitions are distributed. It can" + " be changed dynamically for a single broker. Partitions then move between owners without" + " client errors.")
+                                "The number of partition owners, among which the broker's partitions are distributed. It can"
+                                        + " be changed dynamically for a single broker. Partitions then move between owners without"
+                                        + " client errors.")
                         .dynamic(),
                 broker(
                                 "quota.scope",

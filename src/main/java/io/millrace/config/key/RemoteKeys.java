@@ -35,7 +35,12 @@ final class RemoteKeys {
                         "false",
                         any(),
                         "Whether tiered storage is enabled on the broker. Topics opt in with remote.storage.enable."),
-                broker("remote.store.bucket", STRING, "", any(), "The bucket for tiered storage. It must already exist.")
+                broker(
+                                "remote.store.bucket",
+                                STRING,
+                                "",
+                                any(),
+                                "The bucket for tiered storage. It must already exist.")
                         .unset()
                         .fallsBackTo(PLUGIN + "s3.bucket.name"),
                 broker(
@@ -43,7 +48,8 @@ final class RemoteKeys {
                                 STRING,
                                 "",
                                 any(),
-                                "The endpoint of an S3-compatible object store, for example https://storage.googleapis.com." + " If not set, AWS S3 in remote.store.region is used.")
+                                "The endpoint of an S3-compatible object store, for example https://storage.googleapis.com."
+                                        + " If not set, AWS S3 in remote.store.region is used.")
                         .unset()
                         .fallsBackTo(PLUGIN + "s3.endpoint.url"),
                 broker("remote.store.region", STRING, "us-east-1", any(), "The region of the bucket.")
@@ -54,7 +60,9 @@ final class RemoteKeys {
                                 BOOLEAN,
                                 "true",
                                 any(),
-                                "Whether to use path-style instead of virtual-hosted-style requests. If not set, it is true" + " when remote.store.endpoint is set. On AWS, it is always true for a bucket name that" + " contains dots.")
+                                "Whether to use path-style instead of virtual-hosted-style requests. If not set, it is true"
+                                        + " when remote.store.endpoint is set. On AWS, it is always true for a bucket name that"
+                                        + " contains dots.")
                         .unset()
                         .fallsBackTo(PLUGIN + "s3.path.style.access.enabled"),
                 broker(
@@ -62,10 +70,16 @@ final class RemoteKeys {
                                 STRING,
                                 "",
                                 any(),
-                                "The access key ID for the object store. If not set, it is read from" + " remote.store.credentials.file or from the environment variable AWS_ACCESS_KEY_ID.")
+                                "The access key ID for the object store. If not set, it is read from"
+                                        + " remote.store.credentials.file or from the environment variable AWS_ACCESS_KEY_ID.")
                         .unset()
                         .fallsBackTo(PLUGIN + "aws.access.key.id"),
-                broker("remote.store.secret.key", PASSWORD, "", any(), "The secret access key for remote.store.access.key.")
+                broker(
+                                "remote.store.secret.key",
+                                PASSWORD,
+                                "",
+                                any(),
+                                "The secret access key for remote.store.access.key.")
                         .unset()
                         .confidential()
                         .fallsBackTo(PLUGIN + "aws.secret.access.key"),
@@ -74,14 +88,16 @@ final class RemoteKeys {
                                 STRING,
                                 "",
                                 any(),
-                                "The path of an AWS credentials file with aws_access_key_id, aws_secret_access_key and, for" + " temporary credentials, aws_session_token. The file is reloaded when it changes.")
+                                "The path of an AWS credentials file with aws_access_key_id, aws_secret_access_key and, for"
+                                        + " temporary credentials, aws_session_token. The file is reloaded when it changes.")
                         .unset(),
                 broker(
                                 "remote.store.truststore.location",
                                 STRING,
                                 "",
                                 any(),
-                                "The truststore (JKS, PKCS12 or PEM) with the CA certificates used to verify the object" + " store. If not set, the JDK's default truststore is used.")
+                                "The truststore (JKS, PKCS12 or PEM) with the CA certificates used to verify the object"
+                                        + " store. If not set, the JDK's default truststore is used.")
                         .unset(),
                 broker(
                                 "remote.store.truststore.password",
@@ -104,7 +120,8 @@ final class RemoteKeys {
                         STRING,
                         "crc32c",
                         oneOf("crc32c", "none"),
-                        "The checksum algorithm with which the object store verifies uploads. Use none for object" + " stores that reject the checksum header."));
+                        "The checksum algorithm with which the object store verifies uploads. Use none for object"
+                                + " stores that reject the checksum header."));
     }
 
     private static List<ConfigKey> plugin() {
@@ -147,28 +164,32 @@ final class RemoteKeys {
                                 LONG,
                                 "9223372036854775807",
                                 atLeast(1),
-                                "The maximum rate, in bytes per second, at which a broker reads from remote storage." + " Consumers of remote records are delayed at this limit.")
+                                "The maximum rate, in bytes per second, at which a broker reads from remote storage."
+                                        + " Consumers of remote records are delayed at this limit.")
                         .dynamic(),
                 broker(
                                 "remote.store.price.gb.month",
                                 DOUBLE,
                                 "0.023",
                                 between(0, 1_000_000),
-                                "The price of storing one GiB for a month, used to estimate the cost of topics. The default" + " is the AWS price in dollars.")
+                                "The price of storing one GiB for a month, used to estimate the cost of topics. The default"
+                                        + " is the AWS price in dollars.")
                         .dynamic(),
                 broker(
                                 "remote.store.price.1000.writes",
                                 DOUBLE,
                                 "0.005",
                                 between(0, 1_000_000),
-                                "The price of 1,000 PUT, POST or LIST requests, used to estimate request costs. The default" + " is the AWS price in dollars.")
+                                "The price of 1,000 PUT, POST or LIST requests, used to estimate request costs. The default"
+                                        + " is the AWS price in dollars.")
                         .dynamic(),
                 broker(
                                 "remote.store.price.1000.reads",
                                 DOUBLE,
                                 "0.0004",
                                 between(0, 1_000_000),
-                                "The price of 1,000 GET requests, used to estimate request costs. The default is the AWS" + " price in dollars.")
+                                "The price of 1,000 GET requests, used to estimate request costs. The default is the AWS"
+                                        + " price in dollars.")
                         .dynamic(),
                 broker(
                         "remote.delete.delay.ms",
@@ -181,24 +202,28 @@ final class RemoteKeys {
                         LONG,
                         "86400000",
                         atLeast(1_000),
-                        "The age at which an object left by an incomplete upload is deleted. Leaders check for such" + " objects at the same interval."),
+                        "The age at which an object left by an incomplete upload is deleted. Leaders check for such"
+                                + " objects at the same interval."),
                 broker(
                         "remote.deleted.topics.ms",
                         LONG,
                         "86400000",
                         atLeast(0),
-                        "The time for which the remote data of a deleted topic is kept, so that 'millrace topic" + " restore' can restore it. If 0, the data is deleted immediately."),
+                        "The time for which the remote data of a deleted topic is kept, so that 'millrace topic"
+                                + " restore' can restore it. If 0, the data is deleted immediately."),
                 broker(
                         "remote.backup.interval.ms",
                         LONG,
                         "60000",
                         atLeast(-1),
-                        "The interval at which the cluster metadata and compacted topics are backed up to remote" + " storage for 'millrace restore'. If -1, backups are disabled."),
+                        "The interval at which the cluster metadata and compacted topics are backed up to remote"
+                                + " storage for 'millrace restore'. If -1, backups are disabled."),
                 broker(
                         "remote.cache.bytes",
                         LONG,
                         "1073741824",
                         atLeast(64 << 20),
-                        "The maximum size of the cache for data read from remote storage. The cache is in the first" + " log directory."));
+                        "The maximum size of the cache for data read from remote storage. The cache is in the first"
+                                + " log directory."));
     }
 }

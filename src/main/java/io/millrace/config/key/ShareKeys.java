@@ -30,7 +30,8 @@ final class ShareKeys {
                                 STRING,
                                 "dlq.",
                                 any(),
-                                "The required name prefix for DLQ topics, which prevents a group from writing to arbitrary" + " topics. If empty, any name is allowed.")
+                                "The required name prefix for DLQ topics, which prevents a group from writing to arbitrary"
+                                        + " topics. If empty, any name is allowed.")
                         .dynamic(),
                 broker(
                                 "errors.deadletterqueue.auto.create.topics.enable",
@@ -48,13 +49,15 @@ final class ShareKeys {
                         "max.share.sessions",
                         "2000",
                         atLeast(1),
-                        "The maximum number of share sessions on this broker. Each share consumer that fetches from" + " the broker uses one."),
+                        "The maximum number of share sessions on this broker. Each share consumer that fetches from"
+                                + " the broker uses one."),
                 state("threads", "1", atLeast(1), "The number of share coordinator threads."),
                 state(
                         "snapshot.update.records.per.snapshot",
                         "500",
                         between(0, 500),
-                        "The number of incremental update records that are written between two full snapshots of a" + " share partition's state."),
+                        "The number of incremental update records that are written between two full snapshots of a"
+                                + " share partition's state."),
                 state(
                         "write.timeout.ms",
                         "5000",
@@ -79,7 +82,8 @@ final class ShareKeys {
                         "state.topic.min.isr",
                         "2",
                         atLeast(1),
-                        "The minimum ISR size for writes to __share_group_state. It is capped at the topic's" + " replication factor."),
+                        "The minimum ISR size for writes to __share_group_state. It is capped at the topic's"
+                                + " replication factor."),
                 state(
                         "state.topic.segment.bytes",
                         "104857600",
@@ -93,10 +97,18 @@ final class ShareKeys {
 
     private static List<ConfigKey> groups() {
         return List.of(
-                number("session.timeout.ms", "45000", atLeast(1), "The time without a heartbeat after which a member is removed from a share group."),
+                number(
+                        "session.timeout.ms",
+                        "45000",
+                        atLeast(1),
+                        "The time without a heartbeat after which a member is removed from a share group."),
                 lowest("session.timeout.ms", "45000", atLeast(1)),
                 highest("session.timeout.ms", "60000", atLeast(1)),
-                number("heartbeat.interval.ms", "5000", atLeast(1), "The heartbeat interval for members of share groups."),
+                number(
+                        "heartbeat.interval.ms",
+                        "5000",
+                        atLeast(1),
+                        "The heartbeat interval for members of share groups."),
                 lowest("heartbeat.interval.ms", "5000", atLeast(1)),
                 highest("heartbeat.interval.ms", "15000", atLeast(1)),
                 number(
@@ -118,14 +130,16 @@ final class ShareKeys {
                         "delivery.count.limit",
                         "5",
                         between(2, 10),
-                        "The maximum number of times that a record is delivered to a share group before it is treated" + " as rejected."),
+                        "The maximum number of times that a record is delivered to a share group before it is treated"
+                                + " as rejected."),
                 lowest("delivery.count.limit", "2", between(2, 5)),
                 highest("delivery.count.limit", "10", between(5, 25)),
                 number(
                         "partition.max.record.locks",
                         "2000",
                         between(100, 10_000),
-                        "The maximum number of records per partition that the consumers of a share group can have" + " acquired at the same time."),
+                        "The maximum number of records per partition that the consumers of a share group can have"
+                                + " acquired at the same time."),
                 lowest("partition.max.record.locks", "100", between(100, 2000)),
                 highest("partition.max.record.locks", "4000", between(2000, 10_000)));
     }
@@ -135,8 +149,7 @@ final class ShareKeys {
     }
 
     private static ConfigKey highest(String rest, String defaultValue, ValueRule rule) {
-        return number(
-                "max." + rest, defaultValue, rule, "The maximum value of the group config share." + rest + ".");
+        return number("max." + rest, defaultValue, rule, "The maximum value of the group config share." + rest + ".");
     }
 
     private static ConfigKey number(String rest, String defaultValue, ValueRule rule, String documentation) {

@@ -14,17 +14,26 @@ final class StreamsKeys {
     static List<ConfigKey> all() {
         return List.of(
                 number("max.size", "2147483647", 1, "The maximum number of members in a streams group."),
-                number("session.timeout.ms", "45000", 1, "The time without a heartbeat after which a member is removed from a streams group."),
+                number(
+                        "session.timeout.ms",
+                        "45000",
+                        1,
+                        "The time without a heartbeat after which a member is removed from a streams group."),
                 lowest("session.timeout.ms", "45000", 1),
                 highest("session.timeout.ms", "60000", 1),
                 number(
                         "heartbeat.interval.ms",
                         "5000",
                         1,
-                        "The heartbeat interval for members of streams groups. A member that is waiting for a pending" + " change is given a shorter interval."),
+                        "The heartbeat interval for members of streams groups. A member that is waiting for a pending"
+                                + " change is given a shorter interval."),
                 lowest("heartbeat.interval.ms", "5000", 1),
                 highest("heartbeat.interval.ms", "15000", 1),
-                number("assignment.interval.ms", "1000", 0, "The minimum time between assignment updates for a streams group.")
+                number(
+                                "assignment.interval.ms",
+                                "1000",
+                                0,
+                                "The minimum time between assignment updates for a streams group.")
                         .dynamic(),
                 lowest("assignment.interval.ms", "0", 0),
                 highest("assignment.interval.ms", "15000", 0),
@@ -37,18 +46,25 @@ final class StreamsKeys {
                         "initial.rebalance.quiet.ms",
                         "300",
                         0,
-                        "The initial rebalance delay of a streams group ends early when no member has joined for this" + " time. Set it equal to the delay for Kafka's behavior."),
+                        "The initial rebalance delay of a streams group ends early when no member has joined for this"
+                                + " time. Set it equal to the delay for Kafka's behavior."),
                 number(
                         "rejoin.delay.ms",
                         "5000",
                         0,
-                        "The time that a streams group waits for a restarting instance to rejoin before it reassigns" + " the instance's stateful tasks. If 0, the group does not wait."),
+                        "The time that a streams group waits for a restarting instance to rejoin before it reassigns"
+                                + " the instance's stateful tasks. If 0, the group does not wait."),
                 number(
                         "num.standby.replicas",
                         "0",
                         0,
-                        "The number of standby replicas of each task's state on other instances of a Kafka Streams" + " application."),
-                number("max.standby.replicas", "2", 0, "The maximum value of the group config streams.num.standby.replicas."),
+                        "The number of standby replicas of each task's state on other instances of a Kafka Streams"
+                                + " application."),
+                number(
+                        "max.standby.replicas",
+                        "2",
+                        0,
+                        "The maximum value of the group config streams.num.standby.replicas."),
                 broker(
                                 "group.streams.rack.aware.assignment.tags",
                                 LIST,

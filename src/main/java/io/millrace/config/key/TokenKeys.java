@@ -25,7 +25,9 @@ final class TokenKeys {
         return List.of(
                 text(
                         "oauth.console.client.id",
-                        "The OAuth client ID of the console at the identity provider. If set, users can log in to the" + " console with single sign-on as well as with a password (http.login). Register" + " /console/login/issuer/back as a redirect URI at the provider."),
+                        "The OAuth client ID of the console at the identity provider. If set, users can log in to the"
+                                + " console with single sign-on as well as with a password (http.login). Register"
+                                + " /console/login/issuer/back as a redirect URI at the provider."),
                 broker(
                                 "oauth.console.client.secret",
                                 PASSWORD,
@@ -42,19 +44,24 @@ final class TokenKeys {
                         "The space-separated scopes to request from the identity provider. They must include openid."),
                 text(
                         "oauth.console.url",
-                        "The external URL of the console if it is behind a proxy, for example" + " https://millrace.example. If not set, it is taken from the browser's request."),
+                        "The external URL of the console if it is behind a proxy, for example"
+                                + " https://millrace.example. If not set, it is taken from the browser's request."),
                 text(
                         "oauth.console.authorization.url",
-                        "The authorization endpoint of the identity provider. If not set, it is discovered from" + " sasl.oauthbearer.expected.issuer."),
+                        "The authorization endpoint of the identity provider. If not set, it is discovered from"
+                                + " sasl.oauthbearer.expected.issuer."),
                 text(
                         "oauth.console.token.url",
-                        "The token endpoint of the identity provider. If not set, it is discovered from" + " sasl.oauthbearer.expected.issuer."),
+                        "The token endpoint of the identity provider. If not set, it is discovered from"
+                                + " sasl.oauthbearer.expected.issuer."),
                 broker(
                         "oauth.console.session.ms",
                         LONG,
                         "0",
                         between(0, 2_592_000_000L),
-                        "The duration of a single sign-on session in the console. If 0, the session ends when its" + " token expires, which can be within minutes. A user who is disabled at the identity provider" + " keeps access until the session ends."));
+                        "The duration of a single sign-on session in the console. If 0, the session ends when its"
+                                + " token expires, which can be within minutes. A user who is disabled at the identity provider"
+                                + " keeps access until the session ends."));
     }
 
     private static ConfigKey text(String name, String documentation) {
@@ -68,7 +75,9 @@ final class TokenKeys {
                                 STRING,
                                 "",
                                 any(),
-                                "The location of the identity provider's JSON Web Key Set (JWKS): an HTTPS URL, an HTTP URL" + " on localhost, or a file. Setting it enables SASL/OAUTHBEARER, and bearer tokens over HTTP" + " if http.login is enabled.")
+                                "The location of the identity provider's JSON Web Key Set (JWKS): an HTTPS URL, an HTTP URL"
+                                        + " on localhost, or a file. Setting it enables SASL/OAUTHBEARER, and bearer tokens over HTTP"
+                                        + " if http.login is enabled.")
                         .unset(),
                 broker(
                                 "sasl.oauthbearer.expected.issuer",
@@ -88,38 +97,48 @@ final class TokenKeys {
                         BOOLEAN,
                         "false",
                         any(),
-                        "Whether sasl.oauthbearer.expected.issuer can be left unset. The broker then accepts tokens" + " from any issuer that signs with the same keys."),
+                        "Whether sasl.oauthbearer.expected.issuer can be left unset. The broker then accepts tokens"
+                                + " from any issuer that signs with the same keys."),
                 broker(
                         "sasl.oauthbearer.allow.unverified.audience",
                         BOOLEAN,
                         "false",
                         any(),
-                        "Whether sasl.oauthbearer.expected.audience can be left unset. The broker then accepts tokens" + " that were issued for other applications."),
+                        "Whether sasl.oauthbearer.expected.audience can be left unset. The broker then accepts tokens"
+                                + " that were issued for other applications."),
                 broker(
                         "sasl.oauthbearer.clock.skew.seconds",
                         INT,
                         "30",
                         between(0, 86_400),
                         "The maximum allowed clock skew between the identity provider and this broker."),
-                broker("sasl.oauthbearer.sub.claim.name", STRING, "sub", any(), "The token claim that holds the user name."),
+                broker(
+                        "sasl.oauthbearer.sub.claim.name",
+                        STRING,
+                        "sub",
+                        any(),
+                        "The token claim that holds the user name."),
                 broker(
                         "sasl.oauthbearer.scope.claim.name",
                         STRING,
                         "scope",
                         any(),
-                        "The token claim that holds the scopes. Scopes do not grant permissions. As in Kafka, a token" + " with an empty or duplicate scope is rejected."),
+                        "The token claim that holds the scopes. Scopes do not grant permissions. As in Kafka, a token"
+                                + " with an empty or duplicate scope is rejected."),
                 broker(
                         "oauth.groups.claim",
                         STRING,
                         "groups",
                         any(),
-                        "The token claim that holds the user's groups, for ACLs with Group:NAME principals. Use a dot" + " to select a nested claim, as in realm_access.roles. If empty, groups are ignored."),
+                        "The token claim that holds the user's groups, for ACLs with Group:NAME principals. Use a dot"
+                                + " to select a nested claim, as in realm_access.roles. If empty, groups are ignored."),
                 broker(
                                 "oauth.truststore.location",
                                 STRING,
                                 "",
                                 any(),
-                                "The truststore (JKS, PKCS12 or PEM) with the CA certificates used to verify the identity" + " provider. If not set, the JDK's default truststore is used.")
+                                "The truststore (JKS, PKCS12 or PEM) with the CA certificates used to verify the identity"
+                                        + " provider. If not set, the JDK's default truststore is used.")
                         .unset(),
                 broker(
                                 "oauth.truststore.password",
@@ -134,7 +153,8 @@ final class TokenKeys {
                         LONG,
                         "3600000",
                         atLeast(1_000),
-                        "The interval at which the JWKS is refreshed. A token signed with an unknown key triggers an" + " immediate refresh, at most once every 4 seconds."),
+                        "The interval at which the JWKS is refreshed. A token signed with an unknown key triggers an"
+                                + " immediate refresh, at most once every 4 seconds."),
                 broker(
                         "sasl.oauthbearer.jwks.endpoint.retry.backoff.ms",
                         LONG,

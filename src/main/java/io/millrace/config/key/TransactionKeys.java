@@ -49,7 +49,8 @@ final class TransactionKeys {
                         INT,
                         "2",
                         atLeast(1),
-                        "The minimum ISR size for writes to __transaction_state. It is capped at the topic's" + " replication factor."),
+                        "The minimum ISR size for writes to __transaction_state. It is capped at the topic's"
+                                + " replication factor."),
                 broker(
                         "transaction.state.log.segment.bytes",
                         INT,
@@ -61,6 +62,7 @@ final class TransactionKeys {
                         INT,
                         "5242880",
                         atLeast(1),
-                        "The number of bytes that the transaction coordinator reads at a time when it loads" + " transaction state."));
+                        "The number of bytes that the transaction coordinator reads at a time when it loads"
+                                + " transaction state."));
     }
 }

@@ -65,8 +65,7 @@ public record ValueRule(String allowed, Predicate<Object> holds) {
 
     /** Kafka does not let a group write its dead letters to a topic that looks like one of the cluster's own. */
     static ValueRule notInternalTopic() {
-        return new ValueRule(
-                "a topic name that does not start with __", value -> !((String) value).startsWith("__"));
+        return new ValueRule("a topic name that does not start with __", value -> !((String) value).startsWith("__"));
     }
 
     /** Where somebody begins who has no position: the start, the end, or a time ago. */
@@ -138,7 +137,8 @@ public record ValueRule(String allowed, Predicate<Object> holds) {
     /** How serializers of Confluent name subjects: a class, with its package or without. */
     static ValueRule subjectStrategy() {
         return new ValueRule(
-                "TopicNameStrategy, RecordNameStrategy or TopicRecordNameStrategy, with or without the" + " package name",
+                "TopicNameStrategy, RecordNameStrategy or TopicRecordNameStrategy, with or without the"
+                        + " package name",
                 value -> ((String) value).matches("([a-z.]+\\.)?(Topic|Record|TopicRecord)NameStrategy"));
     }
 

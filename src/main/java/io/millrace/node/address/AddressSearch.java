@@ -86,7 +86,9 @@ public final class AddressSearch {
                 throw none(cluster, looks);
             }
             if (!told) {
-                log.warn("Waiting for more broker host names to resolve in order to determine this broker's address: {}", why(looks));
+                log.warn(
+                        "Waiting for more broker host names to resolve in order to determine this broker's address: {}",
+                        why(looks));
                 told = true;
             }
             LockSupport.parkNanos(POLL_NANOS);
@@ -176,7 +178,9 @@ public final class AddressSearch {
     private static IOException none(ClusterConfig cluster, List<Look> looks) {
         return new IOException(
                 cluster.listen().isPresent()
-                        ? "Cannot use the address in cluster.listen: " + why(looks) + ". It must be a local address with a free port."
-                        : "No address in the cluster config is local and free: " + why(looks) + ". Add this broker's address to the list, or set cluster.listen.");
+                        ? "Cannot use the address in cluster.listen: " + why(looks)
+                                + ". It must be a local address with a free port."
+                        : "No address in the cluster config is local and free: " + why(looks)
+                                + ". Add this broker's address to the list, or set cluster.listen.");
     }
 }

@@ -49,7 +49,8 @@ public final class BrokerLifecycle implements ImageListener {
             active.future().await(ACTIVE_PATIENCE_SECONDS, TimeUnit.SECONDS);
         } catch (TimeoutException late) {
             log.warn(
-                    "Broker {} is ready, but no controller has activated it within {} s. It will not lead any" + " partitions until it is activated",
+                    "Broker {} is ready, but no controller has activated it within {} s. It will not lead any"
+                            + " partitions until it is activated",
                     registration.nodeId(),
                     ACTIVE_PATIENCE_SECONDS);
         }

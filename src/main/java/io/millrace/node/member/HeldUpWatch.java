@@ -44,7 +44,8 @@ public final class HeldUpWatch {
             heldSinceMs = clock.monotonicMs();
         } else if (clock.monotonicMs() - heldSinceMs >= PATIENCE_MS && othersAreAMajority(newest)) {
             hasLeft = true;
-            leave.accept("stalled disk I/O prevents it from applying metadata, and other brokers can take over its" + " partitions. Check the disks in log.dirs and the kernel log for hung I/O");
+            leave.accept("stalled disk I/O prevents it from applying metadata, and other brokers can take over its"
+                    + " partitions. Check the disks in log.dirs and the kernel log for hung I/O");
         }
     }
 

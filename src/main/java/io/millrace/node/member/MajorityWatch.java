@@ -21,7 +21,8 @@ public final class MajorityWatch implements ImageListener, Supplier<Optional<Ref
 
     private static final Refusal STOOD_STILL = new Refusal(
             Refusal.Reason.SEPARATED,
-            "this broker was paused for several seconds, so leadership may have moved: refresh metadata" + " from another broker");
+            "this broker was paused for several seconds, so leadership may have moved: refresh metadata"
+                    + " from another broker");
 
     private final Membership membership;
     private final Standstill standstill;
@@ -84,7 +85,9 @@ public final class MajorityWatch implements ImageListener, Supplier<Optional<Ref
         refusal = separated
                 ? Optional.of(new Refusal(
                         Refusal.Reason.SEPARATED,
-                        ("this broker can reach only %d of %d brokers, so leadership may have moved: refresh metadata" + " from another broker").formatted(seen, nodes)))
+                        ("this broker can reach only %d of %d brokers, so leadership may have moved: refresh metadata"
+                                        + " from another broker")
+                                .formatted(seen, nodes)))
                 : Optional.empty();
         if (separated) {
             whenSeparated.run();

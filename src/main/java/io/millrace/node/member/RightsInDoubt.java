@@ -38,10 +38,10 @@ public final class RightsInDoubt implements Supplier<Optional<Refusal>> {
     /** A node that stops keeps its port for a moment. A majority that was out of sight for longer may have done anything. */
     static final long FORGIVEN_MS = 3_000;
 
-    private static final Optional<Refusal> DOUBT = Optional.of(
-            new Refusal(
-                    Refusal.Reason.SEPARATED,
-                    "this broker has lost contact with the quorum, so its credentials and ACLs may be stale:" + " refresh metadata from another broker"));
+    private static final Optional<Refusal> DOUBT = Optional.of(new Refusal(
+            Refusal.Reason.SEPARATED,
+            "this broker has lost contact with the quorum, so its credentials and ACLs may be stale:"
+                    + " refresh metadata from another broker"));
 
     private final Vertx vertx;
     private final Clock clock;
@@ -121,7 +121,8 @@ public final class RightsInDoubt implements Supplier<Optional<Refusal>> {
 
     private Future<?> asking(Future<?> question) {
         isAsking = true;
-        return question.onFailure(failed -> log.debug("The request failed and will be retried at the next check: {}", failed.toString()))
+        return question.onFailure(failed ->
+                        log.debug("The request failed and will be retried at the next check: {}", failed.toString()))
                 .andThen(answered -> isAsking = false);
     }
 
@@ -137,7 +138,8 @@ public final class RightsInDoubt implements Supplier<Optional<Refusal>> {
         if (mayCommit && !wasLongOutOfSight && beganMs - outOfSightSinceMs.orElseThrow() > FORGIVEN_MS) {
             wasLongOutOfSight = true;
             log.warn(
-                    "Brokers {} may be changing users and ACLs without this broker. Rejecting reads and writes of" + " records until the quorum is reachable again",
+                    "Brokers {} may be changing users and ACLs without this broker. Rejecting reads and writes of"
+                            + " records until the quorum is reachable again",
                     elsewhere);
         }
         isSurvivor = !mayCommit && !wasLongOutOfSight;

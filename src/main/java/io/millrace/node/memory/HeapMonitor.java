@@ -109,15 +109,16 @@ public final class HeapMonitor implements AutoCloseable {
 
     private void giveUp() {
         reserve = null;
-        String reason = "Millrace is exiting because its heap is full. Restart it with a larger heap (MILLRACE_HEAP" + " or -Xmx).";
+        String reason = "Millrace is exiting because its heap is full. Restart it with a larger heap (MILLRACE_HEAP"
+                + " or -Xmx).";
         try {
-            reason =
-                    ("Millrace is exiting because its heap of %s is full%s. No acknowledged record is lost." + " Restart it with at least MILLRACE_HEAP=%dm (java -Xmx%dm).")
-                            .formatted(
-                                    Amounts.bytes(budget.maxHeapBytes()),
-                                    report.describeLargest(),
-                                    recommendedMb,
-                                    recommendedMb);
+            reason = ("Millrace is exiting because its heap of %s is full%s. No acknowledged record is lost."
+                            + " Restart it with at least MILLRACE_HEAP=%dm (java -Xmx%dm).")
+                    .formatted(
+                            Amounts.bytes(budget.maxHeapBytes()),
+                            report.describeLargest(),
+                            recommendedMb,
+                            recommendedMb);
         } finally {
             exit.accept(reason);
         }

@@ -80,7 +80,10 @@ public final class HeapReport implements FigureSource {
 
     /** To follow "The broker is". */
     String describeHeap() {
-        return ("running out of heap: %s of %s are in use after garbage collection%s. Delete unused" + " resources, or restart it with more heap (MILLRACE_HEAP)").formatted(Amounts.bytes(pressure.liveBytes()), Amounts.bytes(budget.maxHeapBytes()), describeLargest());
+        return ("running out of heap: %s of %s are in use after garbage collection%s. Delete unused"
+                        + " resources, or restart it with more heap (MILLRACE_HEAP)")
+                .formatted(
+                        Amounts.bytes(pressure.liveBytes()), Amounts.bytes(budget.maxHeapBytes()), describeLargest());
     }
 
     /** The largest accounts in parentheses; empty if they do not explain a full heap, as while logs are still loading. */

@@ -87,7 +87,10 @@ final class HeapRequirement {
                     ? Long.parseLong(Files.readString(file).strip())
                     : 0;
         } catch (IOException | NumberFormatException unreadable) {
-            log.info("Ignoring unreadable file {}, which is used only to recommend a heap size: {}", file, unreadable.toString());
+            log.info(
+                    "Ignoring unreadable file {}, which is used only to recommend a heap size: {}",
+                    file,
+                    unreadable.toString());
             return 0;
         }
     }

@@ -75,7 +75,8 @@ final class EncryptedPort {
             try {
                 use.accept(current, renewed);
             } catch (UnusableKeysException unusable) {
-                log.error("{}: cannot load the new TLS keys, keeping the previous ones: {}", name, unusable.getMessage());
+                log.error(
+                        "{}: cannot load the new TLS keys, keeping the previous ones: {}", name, unusable.getMessage());
             }
         });
     }

@@ -105,8 +105,10 @@ public final class OpenPorts {
         }
         return open.isEmpty()
                 ? Optional.empty()
-                : Optional.of(
-                        OPEN + ": " + String.join(", ", open) + ". Any client that can reach this broker can read and change all data. Start it with --listen" + " ADDRESS, or configure a SASL_SSL listener and http.login=true. If this is intended, set" + " security.open.acknowledged=true");
+                : Optional.of(OPEN + ": " + String.join(", ", open)
+                        + ". Any client that can reach this broker can read and change all data. Start it with --listen"
+                        + " ADDRESS, or configure a SASL_SSL listener and http.login=true. If this is intended, set"
+                        + " security.open.acknowledged=true");
     }
 
     /** What health says of them; they do not make a node unwell. */
@@ -120,8 +122,9 @@ public final class OpenPorts {
     /** The same of the port between nodes; may have to ask for the addresses of names. */
     public static Optional<String> warningOfCluster(BrokerConfig config) {
         return isClusterOpen(config)
-                ? Optional.of(
-                        "OPEN to unauthenticated brokers: any host that can reach its cluster port can join and" + " modify the cluster. Run 'millrace cluster ca' and set cluster.ca to enable mutual TLS. If" + " this is intended, set security.open.acknowledged=true")
+                ? Optional.of("OPEN to unauthenticated brokers: any host that can reach its cluster port can join and"
+                        + " modify the cluster. Run 'millrace cluster ca' and set cluster.ca to enable mutual TLS. If"
+                        + " this is intended, set security.open.acknowledged=true")
                 : Optional.empty();
     }
 

@@ -102,7 +102,8 @@ public final class PortSecurity {
             Optional<Issuer> issuer = issuer(new PortConfig(config, port.prefix() + "oauthbearer."));
             if (issuer.isEmpty() && port.texts("sasl.enabled.mechanisms").contains("OAUTHBEARER")) {
                 log.warn(
-                        "OAUTHBEARER authentication is unavailable on listener {}: sasl.oauthbearer.jwks.endpoint.url" + " is not set",
+                        "OAUTHBEARER authentication is unavailable on listener {}: sasl.oauthbearer.jwks.endpoint.url"
+                                + " is not set",
                         listener.name());
             }
             TokenDirectory ofCluster = KnownTokens.of(config.delegationTokens().secretKey(), () -> tokens, clock);
@@ -206,7 +207,9 @@ public final class PortSecurity {
         return !isLoginNeededEverywhere || policies.values().stream().anyMatch(LoginPolicy::hasUsers)
                 ? Optional.empty()
                 : Optional.of(
-                        "inaccessible to clients: every port requires authentication, but no users exist. Define the" + " first user in listener.name.<name>.plain.sasl.jaas.config and restart the broker, then" + " create other users with 'millrace user create'");
+                        "inaccessible to clients: every port requires authentication, but no users exist. Define the"
+                                + " first user in listener.name.<name>.plain.sasl.jaas.config and restart the broker, then"
+                                + " create other users with 'millrace user create'");
     }
 
     /** Passwords of users whom the settings of the listeners name, for HTTP, too; the first listener that names one counts. */

@@ -58,14 +58,16 @@ public final class PrivateCluster {
         if (config.authority().isEmpty() && config.tls().isEmpty()) {
             if (!own.isLoopback()) {
                 log.warn(
-                        "The inter-broker ports are unauthenticated: any host that can reach {} can join and modify" + " this cluster. Run 'millrace cluster ca' and set cluster.ca to enable mutual TLS",
+                        "The inter-broker ports are unauthenticated: any host that can reach {} can join and modify"
+                                + " this cluster. Run 'millrace cluster ca' and set cluster.ca to enable mutual TLS",
                         own.host());
             }
             return Optional.empty();
         }
         try {
             if (!config.isAuthorityRequired()) {
-                log.warn("cluster.ca.mode=optional: brokers without a certificate are accepted until it is set to required");
+                log.warn(
+                        "cluster.ca.mode=optional: brokers without a certificate are accepted until it is set to required");
             }
             return Optional.of(new PrivateCluster(node.nodeId(), config, clock));
         } catch (UnusableKeysException unusable) {
@@ -124,7 +126,8 @@ public final class PrivateCluster {
         Optional<Path> authority = config.authority();
         Optional<PortConfig> own = config.tls();
         if (authority.isPresent() && own.isPresent()) {
-            throw new UnusableKeysException("cluster.ca and cluster.tls.* are both set. Use only one of them for inter-broker authentication.");
+            throw new UnusableKeysException(
+                    "cluster.ca and cluster.tls.* are both set. Use only one of them for inter-broker authentication.");
         }
         MemberKeys keys =
                 own.isPresent() ? MemberKeys.read(own.get()) : MemberKeys.read(authority.orElseThrow(), nodeId, now);

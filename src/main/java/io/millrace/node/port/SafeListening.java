@@ -48,8 +48,9 @@ public record SafeListening(String host, int port) {
         Matcher parts = FORM.matcher(BARE_V6.matcher(address).matches() ? "[" + address + "]" : address);
         int port = parts.matches() && parts.group(2) != null ? Integer.parseInt(parts.group(2)) : USUAL_PORT;
         if (!parts.matches() || port == 0 || port > LAST_PORT) {
-            throw new ConfigException(
-                    "Invalid value '" + typed + "' for --listen: it must be a local address, such as 0.0.0.0 (all interfaces), 10.0.0.5 or" + " 10.0.0.5:9093.");
+            throw new ConfigException("Invalid value '" + typed
+                    + "' for --listen: it must be a local address, such as 0.0.0.0 (all interfaces), 10.0.0.5 or"
+                    + " 10.0.0.5:9093.");
         }
         return new SafeListening(parts.group(1), port);
     }
@@ -62,11 +63,15 @@ public record SafeListening(String host, int port) {
     public Map<String, String> prepare(BrokerConfig config, Clock clock) throws ConfigException, IOException {
         if (!config.cluster().isStandalone()) {
             throw new ConfigException(
-                    "--listen generates certificates only for a standalone broker. In a cluster, give all brokers" + " certificates from the same CA and set listeners=SASL_SSL://ADDRESS:9092," + " ssl.keystore.location=FILE, http.tls=true and http.login=true.");
+                    "--listen generates certificates only for a standalone broker. In a cluster, give all brokers"
+                            + " certificates from the same CA and set listeners=SASL_SSL://ADDRESS:9092,"
+                            + " ssl.keystore.location=FILE, http.tls=true and http.login=true.");
         }
         Set<String> given = given(config);
         if (given.contains("ssl.keystore.location") || given.contains("ssl.keystore.key")) {
-            throw new ConfigException("--listen generates a certificate, but ssl.keystore is already configured. To use that" + " keystore, set listeners=SASL_SSL://" + host + ":" + port + " instead of --listen.");
+            throw new ConfigException(
+                    "--listen generates a certificate, but ssl.keystore is already configured. To use that"
+                            + " keystore, set listeners=SASL_SSL://" + host + ":" + port + " instead of --listen.");
         }
         OwnSecrets secrets = new OwnSecrets(config.logDirs().get(0).resolve("secrets"));
         try {
@@ -75,7 +80,9 @@ public record SafeListening(String host, int port) {
             throw new IOException(unusable.getMessage(), unusable);
         } catch (FileSystemException unusable) {
             throw new IOException(
-                    "Cannot store the keys and credentials for --listen in " + secrets.directory().toAbsolutePath() + ": " + FileReasons.of(unusable) + ". The data directory must be writable by this user. Use --data to choose another directory.",
+                    "Cannot store the keys and credentials for --listen in "
+                            + secrets.directory().toAbsolutePath() + ": " + FileReasons.of(unusable)
+                            + ". The data directory must be writable by this user. Use --data to choose another directory.",
                     unusable);
         }
         Map<String, String> settings = new LinkedHashMap<>();
