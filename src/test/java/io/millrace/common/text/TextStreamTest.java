@@ -87,7 +87,7 @@ class TextStreamTest {
         byte[] bytes = {'a', 0, 'b', 0};
 
         assertThatThrownBy(() -> read(TextStream.ofBytes(Optional.empty()), bytes, new Random(9)))
-                .hasMessageContaining("looks like UTF-16LE");
+                .hasMessageContaining("appears to be UTF-16LE");
     }
 
     @Test
