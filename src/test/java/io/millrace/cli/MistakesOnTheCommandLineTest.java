@@ -88,7 +88,7 @@ class MistakesOnTheCommandLineTest {
         int exitCode = run(words.split(","));
 
         assertThat(exitCode).isEqualTo(ExitCode.USAGE);
-        assertThat(console.err()).contains("begins or ends with a blank. Leave the blank out.");
+        assertThat(console.err()).contains("leading or trailing whitespace");
     }
 
     @ParameterizedTest
@@ -158,12 +158,12 @@ class MistakesOnTheCommandLineTest {
                                 "Accept",
                                 "*/*")
                         .body())
-                .contains("'keeper ' begins or ends with a blank");
+                .contains("'keeper ' has leading or trailing whitespace");
 
         assertThat(run("role", "revoke", "keeper ", " ann")).as(console.err()).isEqualTo(ExitCode.OK);
         assertThat(http.get("/admin/roles").body()).doesNotContain("keeper");
         assertThat(http.post("/admin/roles", "{\"name\":\"keeper\",\"members\":[\"ann \"]}")
                         .body())
-                .contains("'ann ' begins or ends with a blank");
+                .contains("'ann ' has leading or trailing whitespace");
     }
 }

@@ -56,7 +56,7 @@ class ClusterByNameIT {
             networks.names(2, known(2));
             networks.names(3, known(3));
             FatJarNode first = launch(1);
-            Await.until("it waits for names", () -> first.process().story().contains("more names of nodes"));
+            Await.until("it waits for names", () -> first.process().story().contains("host names to resolve"));
             networks.names(1, known(1));
             launch(2);
             launch(3);
@@ -74,9 +74,9 @@ class ClusterByNameIT {
 
             assertThat(hostsToldBy(places.get(3))).containsExactlyInAnyOrder("node-1", "node-2", "node-3");
             assertThat(moved.process().story())
-                    .contains("OPEN to the network without a login", "OPEN to whoever says to be a node");
+                    .contains("OPEN to the network without a login", "OPEN to unauthenticated brokers");
             assertThat(new HttpProbe(moved.http()).get("/ready").body())
-                    .contains("OPEN to the network without a login", "OPEN to whoever says to be a node");
+                    .contains("OPEN to the network without a login", "OPEN to unauthenticated brokers");
         } finally {
             started.forEach(FatJarNode::close);
         }

@@ -74,7 +74,7 @@ class HangingDiskIT {
 
                 Await.until("others lead", () -> !leaders(cluster).contains(1));
                 assertThat(controller(cluster)).isNotEqualTo(1);
-                assertThat(cluster.node(1).story()).contains("keeps it from following the metadata");
+                assertThat(cluster.node(1).story()).contains("prevents it from applying metadata");
             } finally {
                 disk.thaw();
             }

@@ -116,7 +116,7 @@ final class ProcessFaults {
 
     private static long renewals(String story) {
         return story.lines()
-                .filter(line -> line.contains("between nodes use new keys"))
+                .filter(line -> line.contains("Reloaded the inter-broker TLS keys"))
                 .count();
     }
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("fault")
 class StaleRightsIT {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
-    private static final String DOUBT = "users and rules may have changed";
+    private static final String DOUBT = "ACLs may be stale";
 
     @Test
     void aNodeServesRecordsAsTheSurvivorAndNotWhileItIsCutOff(@TempDir Path home) throws Exception {

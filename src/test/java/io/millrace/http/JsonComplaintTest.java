@@ -47,8 +47,8 @@ class JsonComplaintTest {
     void saysWhatToWriteInsteadOfALineBreak() {
         assertThat(complaint("{\n\"a\":\"b\nc\"}"))
                 .isEqualTo(
-                        "The body is not JSON: A string has a line break, a tab or another control character (code 10)"
-                                + " in it; write it as \\n, \\t or \\u and four digits (line 2, column 7).");
+                        "The body is not JSON: A string contains an unescaped line break, tab or other control character (code 10)"
+                                + "; escape it as \\n, \\t or \\uXXXX (line 2, column 7).");
     }
 
     @Test

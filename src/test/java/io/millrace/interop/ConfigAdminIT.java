@@ -227,7 +227,7 @@ class ConfigAdminIT {
     void saysWhyAKeyOfKafkaCannotBeSet(ClientSession session) throws Exception {
         assertThat(refusal(change(session, broker(session), OpType.SET, "queued.max.requests", "600")))
                 .isInstanceOf(InvalidConfigurationException.class)
-                .hasMessageContaining("has no effect here");
+                .hasMessageContaining("has no effect");
     }
 
     @Test

@@ -32,7 +32,7 @@ class KafkaServerPropertiesIT {
         try (ChildProcess node = FatJarNode.run(home, start)) {
             assertThat(node.awaitExit(PATIENCE)).as(node.story()).isZero();
             assertThat(node.stdout()).contains("ready in", ":" + port).doesNotContain("CONTROLLER");
-            assertThat(node.stderr()).containsOnlyOnce("Keys of Kafka that have no effect here: ");
+            assertThat(node.stderr()).containsOnlyOnce("Ignoring Kafka configs");
         }
     }
 }

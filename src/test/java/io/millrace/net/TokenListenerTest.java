@@ -156,7 +156,7 @@ class TokenListenerTest {
     @Test
     void aLoginWaitsForKeysThatAreNewOrMissing() throws Exception {
         Mint rotated = Mint.named("k2");
-        Await.until("the issuer is missed", () -> issuers.troubles().toString().contains("there is no file"));
+        Await.until("the issuer is missed", () -> issuers.troubles().toString().contains("does not exist"));
         tell(MINT);
         try (WireClient client = new WireClient(port);
                 WireClient later = new WireClient(port)) {

@@ -144,7 +144,7 @@ class ClientConfigErrorsTest {
     @Test
     void takesAMalformedEscapeForAUsageError() throws Exception {
         assertThat(run("ssl.truststore.location=C:\\" + "users", "topic list")).isEqualTo(ExitCode.USAGE);
-        assertThat(console.err()).contains("write two backslashes");
+        assertThat(console.err()).contains("double backslashes");
     }
 
     private void assertInvalid(String key, int exitCode) {

@@ -146,7 +146,7 @@ class DumpLogCommandTest {
         int exitCode = run(directory.resolve(NAME + ".log").toString());
 
         assertThat(exitCode).isEqualTo(ExitCode.FAILED);
-        assertThat(captured.err()).contains("there is no file").doesNotContain("\tat ");
+        assertThat(captured.err()).contains("does not exist").doesNotContain("\tat ");
     }
 
     private int run(String... arguments) {

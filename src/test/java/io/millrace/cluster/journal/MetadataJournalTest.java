@@ -37,7 +37,7 @@ class MetadataJournalTest {
 
         assertThatThrownBy(() -> MetadataJournal.open(taken))
                 .hasMessageContaining("The data directory " + taken + " cannot be used: ")
-                .hasMessageContaining("is a file")
+                .hasMessageContaining("is not a directory")
                 .hasMessageContaining("log.dirs");
     }
 

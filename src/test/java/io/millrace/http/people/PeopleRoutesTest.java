@@ -314,7 +314,7 @@ class PeopleRoutesTest {
                     {"operation":"write","resource_type":"group"}    | Nobody can WRITE a GROUP. There are: READ, DELETE
                     {"resource_name":""}                             | Use * for every name
                     {"host":"10.0.0.0/99"}                           | no range such as 10.0.0.0/8
-                    {"resource_name":"orders "}                      | 'orders ' begins or ends with a blank
+                    {"resource_name":"orders "}                      | 'orders ' has leading or trailing whitespace
                     {"principal":":ann"}                             | names nobody
                     {"pattern_type":"match"}                         | There are: LITERAL, PREFIXED
                     {"colour":"red"}                                 | There is no field 'colour'

@@ -174,7 +174,7 @@ class KeySourceTest {
         assertRefused("rsa.crt", Secret.NONE, "holds no private key");
         assertRefused("locked.pem", Secret.NONE, "set ssl.key.password");
         assertRefused("locked.pem", Secret.of("wrong"), "the password does not fit");
-        assertRefused("missing.pem", Secret.NONE, "there is no file");
+        assertRefused("missing.pem", Secret.NONE, "does not exist");
     }
 
     @Test
