@@ -21,7 +21,7 @@ public final class FileRanges {
             while (into.hasRemaining()) {
                 int count = channel.read(into, at);
                 if (count < 0) {
-                    throw new EOFException("Unexpected end of file " + file + " at byte " + at);
+                    throw new EOFException(file + " ends at byte " + at);
                 }
                 at += count;
             }
