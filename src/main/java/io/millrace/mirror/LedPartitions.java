@@ -4,6 +4,7 @@ import io.millrace.cluster.TopicRegistration;
 import io.millrace.common.Outcome;
 import io.millrace.common.Quoted;
 import io.millrace.common.TopicPartition;
+import io.millrace.mirror.compare.Comparisons;
 import io.millrace.mirror.compare.Difference;
 import io.millrace.mirror.compare.Difference.Check;
 import io.millrace.mirror.compare.OffsetRange;
@@ -86,12 +87,11 @@ final class LedPartitions {
                     Check.RECORDS, "The last records of " + partition + " could not be read from the source in time."));
         }
         try {
-            return RecordChecksum.firstMismatch(
-                            read(hosted, range), source, hosted.log().config().asksForCompaction())
-                    .map(offset -> Difference.different(
-                            Check.RECORDS,
-                            "%s has a different record at offset %d here than at the source."
-                                    .formatted(partition, offset)));
+            return Comparisons.records(
+                    partition.toString(),
+                    read(hosted, range),
+                    source,
+                    hosted.log().config().asksForCompaction());
         } catch (IOException | CorruptRecordException unreadable) {
             return Optional.of(Difference.unknown(
                     Check.RECORDS,

@@ -69,11 +69,15 @@ final class LocalGroups {
                 .count();
     }
 
+    static boolean isMirrored(MirrorLink link, FoundGroup group) {
+        return TYPES.contains(group.kind()) && link.groups().takes(group.id());
+    }
+
     /** The groups of a source that the link mirrors and that this node coordinates. */
     List<FoundGroup> mirroredHere(MirrorLink link, List<FoundGroup> found) {
         List<PartitionRegistration> partitions = offsetsPartitions();
         return found.stream()
-                .filter(group -> TYPES.contains(group.kind()) && link.groups().takes(group.id()))
+                .filter(group -> isMirrored(link, group))
                 .filter(group -> !partitions.isEmpty()
                         && partitions
                                         .get(ShardHash.partitionOf(group.id(), partitions.size()))

@@ -8,6 +8,8 @@ import io.millrace.cluster.TopicRegistration;
 import io.millrace.cluster.controller.MirrorSettings;
 import io.millrace.cluster.controller.SourceTopic;
 import io.millrace.mirror.MirrorSource.FoundTopic;
+import io.millrace.mirror.compare.Comparisons;
+import io.millrace.mirror.compare.Comparisons.Direction;
 import io.millrace.mirror.compare.Difference;
 import io.millrace.mirror.compare.Difference.Check;
 import io.millrace.security.access.AccessRule;
@@ -21,7 +23,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Compares topics, partition counts, configs and ACLs with a source. Thread-safe because it has no state. */
 final class MetadataVerifier {
@@ -38,7 +39,9 @@ final class MetadataVerifier {
         boolean cutOver = scope.mirrored(cluster.image(), link.name()).isEmpty()
                 && !LeftBehindWatch.promoted(cluster.image(), link.name()).isEmpty();
         return MirrorVerifier.all(List.of(
-                MirrorVerifier.orUnknown(Check.TOPICS, topics(link, source, scope)),
+                // Partition counts and topic IDs are compared even if the check of topics is skipped.
+                MirrorVerifier.orUnknown(
+                        scope.includes(Check.TOPICS) ? Check.TOPICS : Check.RECORDS, topics(link, source, scope)),
                 scope.includes(Check.CONFIGS) && !cutOver
                         ? MirrorVerifier.orUnknown(Check.CONFIGS, groupConfigs(link, source))
                         : MirrorVerifier.none(),
@@ -46,40 +49,48 @@ final class MetadataVerifier {
     }
 
     private Future<List<Difference>> topics(MirrorLink link, MirrorSource source, VerifyScope scope) {
-        Set<String> mirrored = scope.mirrored(cluster.image(), link.name()).stream()
-                .map(TopicRegistration::name)
-                .collect(Collectors.toSet());
-        return source.topics(name -> mirrored.contains(name)
+        Set<String> mirrored = names(scope.mirrored(cluster.image(), link.name()));
+        Set<String> linked = new HashSet<>(mirrored);
+        linked.addAll(names(scope.promoted(cluster.image(), link.name())));
+        return source.topics(name -> linked.contains(name)
                         || (link.topics().takes(name) && scope.topics().takes(name)))
                 .compose(found -> {
                     List<Difference> differences = new ArrayList<>();
                     ClusterImage image = cluster.image();
                     found.forEach(topic -> compare(image, link, topic, differences));
                     Set<String> listed = found.stream().map(FoundTopic::name).collect(Collectors.toSet());
-                    List<String> unlisted = mirrored.stream()
+                    List<String> unlisted = linked.stream()
                             .filter(name -> !listed.contains(name))
                             .toList();
                     return source.absent(unlisted).map(deleted -> {
-                        unlisted.forEach(
-                                name -> differences.add(
-                                        deleted.contains(name)
-                                                ? Difference.warning(
-                                                        Check.TOPICS,
-                                                        name
-                                                                + " was deleted at the source. It keeps its records here until you delete it.")
-                                                : Difference.unknown(
-                                                        Check.RECORDS,
-                                                        name
-                                                                + " is no longer listed at the source. The user of the link needs DESCRIBE and READ on it.")));
+                        for (String name : unlisted) {
+                            if (!deleted.contains(name)) {
+                                differences.add(
+                                        Difference.unknown(
+                                                Check.RECORDS,
+                                                name
+                                                        + " is no longer listed at the source. The link's user needs DESCRIBE and READ on it."));
+                            } else if (mirrored.contains(name)) {
+                                differences.add(
+                                        Difference.warning(
+                                                Check.TOPICS,
+                                                name
+                                                        + " was deleted at the source. It keeps its records here until you delete it."));
+                            }
+                        }
                         return differences;
                     });
                 });
     }
 
+    private static Set<String> names(List<TopicRegistration> topics) {
+        return topics.stream().map(TopicRegistration::name).collect(Collectors.toSet());
+    }
+
     private void compare(ClusterImage image, MirrorLink link, FoundTopic there, List<Difference> differences) {
         String name = there.name();
-        String leaveOut =
-                " To continue without it: millrace mirror update %s --without-topics %s".formatted(link.name(), name);
+        String leaveOut = " To continue without it, run: millrace mirror update %s --exclude-topics %s"
+                .formatted(link.name(), name);
         TopicRegistration here = image.topicsByName().get(name);
         MirrorTopic state = here == null ? null : image.mirrors().topics().get(here.id());
         boolean ofLink = state != null && state.link().equals(link.name());
@@ -98,12 +109,8 @@ final class MetadataVerifier {
                     Check.RECORDS,
                     name + " was deleted and recreated at the source. Delete it here to mirror the new topic."));
         } else {
-            if (here.partitions().size() != there.partitions()) {
-                differences.add(Difference.different(
-                        Check.RECORDS,
-                        "%s has %d partitions here and %d at the source."
-                                .formatted(name, here.partitions().size(), there.partitions())));
-            }
+            Comparisons.partitionCounts(name, here.partitions().size(), there.partitions())
+                    .ifPresent(differences::add);
             compareConfigs(image, here, there, differences);
         }
     }
@@ -136,24 +143,8 @@ final class MetadataVerifier {
                             differences.add(Difference.unknown(Check.CONFIGS, unreadable(group, error))));
             configs.found().forEach((group, there) -> {
                 Map<String, String> here = image.dynamicConfigs().groups().getOrDefault(group, Map.of());
-                Map<String, String> unsupported = settings.unsupportedOfGroup(image, there);
-                Stream.concat(here.keySet().stream(), there.keySet().stream())
-                        .distinct()
-                        .filter(key -> !Objects.equals(here.get(key), there.get(key)))
-                        .forEach(key -> {
-                            String both = "Group %s: %s is %s here and %s at the source."
-                                    .formatted(
-                                            group,
-                                            key,
-                                            here.getOrDefault(key, "not set"),
-                                            there.getOrDefault(key, "not set"));
-                            differences.add(
-                                    there.containsKey(key) && !unsupported.containsKey(key)
-                                            ? Difference.different(Check.CONFIGS, both)
-                                            : Difference.warning(
-                                                    Check.CONFIGS,
-                                                    (both + " " + unsupported.getOrDefault(key, "")).strip()));
-                        });
+                differences.addAll(Comparisons.configs(
+                        "Group " + group, here, there, there.keySet(), settings.unsupportedOfGroup(image, there)));
             });
             return differences;
         });
@@ -174,28 +165,18 @@ final class MetadataVerifier {
                     .members()
                     .forEach((role, members) ->
                             members.forEach(member -> here.add(new RoleMember(role, member).asRule())));
-            List<AccessRule> missing =
-                    there.stream().filter(acl -> !here.contains(acl)).toList();
-            if (!synced) {
-                return missing.isEmpty()
-                        ? List.of()
-                        : List.of(Difference.warning(
-                                Check.ACLS,
-                                "%d ACLs of the source do not exist here. To mirror them: millrace mirror update %s --with-rules"
-                                        .formatted(missing.size(), link.name())));
+            if (synced) {
+                return Comparisons.acls(
+                        Direction.FROM_SOURCE, there, here, link.options().sourceAcls()::contains);
             }
-            List<Difference> differences = new ArrayList<>();
-            missing.forEach(acl -> differences.add(
-                    Difference.different(Check.ACLS, "An ACL of the source does not exist here: " + acl + ".")));
-            here.stream()
-                    .filter(acl -> !there.contains(acl))
-                    .forEach(acl -> differences.add(
-                            link.options().sourceAcls().contains(acl)
-                                    ? Difference.different(
-                                            Check.ACLS,
-                                            "An ACL that was revoked at the source still exists here: " + acl + ".")
-                                    : Difference.warning(Check.ACLS, "An ACL exists only here: " + acl + ".")));
-            return differences;
+            long missing = there.stream().filter(acl -> !here.contains(acl)).count();
+            return missing == 0
+                    ? List.of()
+                    : List.of(Difference.warning(
+                            Check.ACLS,
+                            ("%d ACLs of the source do not exist here. To mirror them, run: millrace mirror update %s"
+                                            + " --with-acls")
+                                    .formatted(missing, link.name())));
         });
         return synced
                 ? MirrorVerifier.orUnknown(Check.ACLS, compared)

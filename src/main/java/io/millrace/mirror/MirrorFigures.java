@@ -52,14 +52,17 @@ public final class MirrorFigures implements FigureSource {
                 .sorted(Comparator.comparingLong(Behind::ms).reversed())
                 .limit(maxSeries)
                 .toList();
-        out.gauge("millrace_mirror_records_behind", "Records that the source of a mirror has and this cluster has not");
+        out.gauge("millrace_mirror_records_behind", "Number of records at the source that are not yet mirrored");
         // An unknown lag is exported only as a lower bound, never as 0.
         shown.stream()
                 .filter(topic -> topic.known() || topic.records() > 0)
                 .forEach(topic -> out.sample(topic.records(), "link", topic.link(), "topic", topic.topic()));
-        out.gauge("millrace_mirror_seconds_behind", "Time since a mirror had everything that its source has");
+        out.gauge(
+                "millrace_mirror_seconds_behind", "Seconds since the mirror topic was last caught up with its source");
         shown.forEach(topic -> out.sample(topic.ms() / 1e3, "link", topic.link(), "topic", topic.topic()));
-        out.gauge("millrace_mirror_stalled_partitions", "Mirrored partitions that get nothing from their source");
+        out.gauge(
+                "millrace_mirror_stalled_partitions",
+                "Number of mirror partitions that cannot fetch from their source");
         shown.forEach(topic -> out.sample(topic.stalled(), "link", topic.link(), "topic", topic.topic()));
     }
 }

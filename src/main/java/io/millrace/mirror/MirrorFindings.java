@@ -56,13 +56,14 @@ public final class MirrorFindings {
                     .ifPresent(next -> found.add(new Finding(
                             "mirror_overtaken",
                             link,
-                            next.topicPartition() + " lacks " + next.missing()
-                                    + " records, and its source is about to delete the first of them.")));
+                            next.topicPartition() + " lags by " + next.missing()
+                                    + " records, and retention at the source is about to delete the oldest of them.")));
             if (!behind.isEmpty()) {
                 found.add(new Finding(
                         "mirror_behind",
                         link,
-                        "%d partitions that come by the link %s lack records, %s for the longest time: a failover now loses what was written in the last %d s."
+                        ("%d partitions of link %s are lagging, and %s has the highest time lag. A failover now would"
+                                        + " lose up to %d s of writes.")
                                 .formatted(
                                         behind.size(),
                                         link,
@@ -80,7 +81,8 @@ public final class MirrorFindings {
             String topic = leftBehind.firstKey();
             String others = leftBehind.size() == 1
                     ? ""
-                    : " So do %d more topics: run 'millrace mirror verify %s'.".formatted(leftBehind.size() - 1, link);
+                    : " %d more topics are affected. Run 'millrace mirror verify %s' for details."
+                            .formatted(leftBehind.size() - 1, link);
             found.add(new Finding(
                     "mirror_records_left_behind",
                     link,
@@ -96,12 +98,12 @@ public final class MirrorFindings {
 
     private static String stalled(String link, List<MirroredPartition> stalled) {
         MirroredPartition first = stalled.get(0);
-        String sentence = first.topicPartition() + " gets nothing from its source: "
+        String sentence = "Mirroring of " + first.topicPartition() + " is stalled: "
                 + first.trouble().orElse("");
         return stalled.size() == 1
                 ? sentence
                 : sentence
-                        + " Nor do %d others: 'millrace mirror describe %s' says why."
+                        + " %d more partitions are stalled. Run 'millrace mirror describe %s' for details."
                                 .formatted(stalled.size() - 1, link);
     }
 }

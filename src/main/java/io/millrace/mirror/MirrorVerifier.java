@@ -7,13 +7,13 @@ import io.millrace.cluster.TopicRegistration;
 import io.millrace.mirror.OpenLinks.OpenLink;
 import io.millrace.mirror.compare.Difference;
 import io.millrace.mirror.compare.Difference.Check;
+import io.millrace.mirror.compare.Report;
 import io.millrace.partition.HostedPartition;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.ContextInternal;
-import java.util.Comparator;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -24,8 +24,6 @@ import java.util.stream.Stream;
  * reported as unknown. Thread-safe because the work of a node runs on one context; futures complete on the caller's context.
  */
 public final class MirrorVerifier {
-    /** Differences in one report. */
-    private static final int MAX_LISTED = 100;
 
     private final Vertx vertx;
     private final Context context;
@@ -37,40 +35,6 @@ public final class MirrorVerifier {
     private final RecordVerifier records;
     private final OffsetVerifier offsets;
     private final MetadataVerifier metadata;
-
-    /**
-     * What was compared, and the result. Immutable.
-     *
-     * @param offsetsPartitions partitions of the offsets topic whose groups were compared
-     * @param differences the most important ones first
-     * @param omitted how many more differences there are
-     */
-    public record Report(int partitions, int offsetsPartitions, List<Difference> differences, int omitted) {
-        public static final Report EMPTY = new Report(0, 0, List.of(), 0);
-
-        static Report of(int partitions, int offsetsPartitions, List<Difference> all) {
-            return EMPTY.plus(new Report(partitions, offsetsPartitions, all, 0));
-        }
-
-        public Report plus(Report other) {
-            List<Difference> all = Stream.concat(differences.stream(), other.differences.stream())
-                    .distinct()
-                    .sorted(Comparator.comparing(Difference::severity)
-                            .thenComparing(Difference::check)
-                            .thenComparing(Difference::message))
-                    .toList();
-            int listed = Math.min(MAX_LISTED, all.size());
-            return new Report(
-                    partitions + other.partitions,
-                    offsetsPartitions + other.offsetsPartitions,
-                    all.subList(0, listed),
-                    omitted + other.omitted + all.size() - listed);
-        }
-
-        public Report plus(Difference difference) {
-            return plus(new Report(0, 0, List.of(difference), 0));
-        }
-    }
 
     MirrorVerifier(
             MirrorService.Ports ports, OpenLinks open, LinkRounds rounds, LedPartitions led, LocalGroups groups) {

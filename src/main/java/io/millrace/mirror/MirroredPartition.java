@@ -82,8 +82,8 @@ public final class MirroredPartition {
         hosted.mirror(context, said)
                 .onComplete(
                         answer::accept,
-                        broken -> answer.accept(
-                                Outcome.refused(Refusal.Reason.STORAGE_ERROR, topicPartition() + " is offline here")));
+                        broken -> answer.accept(Outcome.refused(
+                                Refusal.Reason.STORAGE_ERROR, topicPartition() + " is offline on this broker")));
     }
 
     // ---- for people

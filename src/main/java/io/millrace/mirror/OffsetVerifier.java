@@ -5,8 +5,12 @@ import io.millrace.common.TopicPartition;
 import io.millrace.mirror.MirrorSource.FoundGroup;
 import io.millrace.mirror.MirrorSource.FoundPosition;
 import io.millrace.mirror.MirrorSource.PerGroup;
+import io.millrace.mirror.compare.Comparisons;
+import io.millrace.mirror.compare.Comparisons.CommittedOffset;
+import io.millrace.mirror.compare.Comparisons.Direction;
 import io.millrace.mirror.compare.Difference;
 import io.millrace.mirror.compare.Difference.Check;
+import io.millrace.mirror.compare.OffsetRange;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -117,16 +121,11 @@ final class OffsetVerifier {
     /** The offset here must be between the two that the source had before and after the sync. */
     private static Optional<Difference> compare(
             String group, TopicPartition partition, long before, long after, @Nullable Long here, boolean activeHere) {
-        if (here != null && here >= Math.min(before, after) && here <= Math.max(before, after)) {
-            return Optional.empty();
-        }
-        String both = "Group %s has committed %s in %s here and offset %d at the source."
-                .formatted(group, here == null ? "nothing" : "offset " + here, partition, after);
-        return Optional.of(
-                here != null && (activeHere || here > after)
-                        ? Difference.warning(
-                                Check.OFFSETS, both + " Its consumers have moved here, so it keeps its own offset.")
-                        : Difference.different(Check.OFFSETS, both));
+        OffsetRange expected = new OffsetRange(Math.min(before, after), Math.max(before, after) + 1);
+        return Comparisons.committedOffset(
+                Direction.FROM_SOURCE,
+                new CommittedOffset(group, partition.toString(), after, expected, here),
+                activeHere);
     }
 
     private static Future<List<Difference>> activeGroups(MirrorSource source, List<FoundGroup> consuming) {
@@ -134,11 +133,11 @@ final class OffsetVerifier {
             List<Difference> differences = new ArrayList<>();
             active.found().forEach((group, hasMembers) -> {
                 if (hasMembers) {
-                    differences.add(
-                            Difference.different(
-                                    Check.GROUPS,
-                                    "Group " + group
-                                            + " still has members at the source. Stop them: what they commit after the cut-over is not mirrored."));
+                    differences.add(Difference.different(
+                            Check.GROUPS,
+                            "Group " + group
+                                    + " still has members at the source. Stop them, because offsets that they commit after the"
+                                    + " cut-over are not mirrored."));
                 }
             });
             active.failed()

@@ -89,7 +89,7 @@ public final class OpenLinks implements ImageListener {
     OpenLink require(String link) {
         OpenLink open = links.get(link);
         if (open == null) {
-            throw new SourceTrouble("The link '" + link + "' is not open on this node.");
+            throw new SourceTrouble("Link '" + link + "' is not open on this broker.");
         }
         return open;
     }
@@ -214,7 +214,7 @@ public final class OpenLinks implements ImageListener {
                     new ConcurrentHashMap<>(),
                     new LinkHealth(clock));
         } catch (SourceTrouble unusable) {
-            log.warn("Nothing comes by the link {}: {}", link.name(), unusable.sentence());
+            log.warn("Failed to open link {}: {}", link.name(), unusable.sentence());
             return new OpenLink(
                     link,
                     Optional.empty(),

@@ -63,7 +63,7 @@ final class OpenTransactions {
                 for (ActiveProducer producer : producers.value()) {
                     if (producer.transactionFirstOffset() >= 0 && beganAtSource(hosted, producer, link)) {
                         log.info(
-                                "{}: the transaction of producer {} that was open at the source from offset {} on is aborted",
+                                "{}: aborting the transaction of producer {}, which was open at the source from offset {}",
                                 hosted.topicPartition(),
                                 producer.producerId(),
                                 producer.transactionFirstOffset());

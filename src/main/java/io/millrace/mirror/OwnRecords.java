@@ -40,7 +40,8 @@ final class OwnRecords {
         return logs.ends(List.copyOf(terms.keySet())).compose(ends -> {
             if (ends.size() < terms.size()) {
                 return Future.failedFuture(new SourceTrouble(
-                        "What would be cut cannot be counted: %d partitions have no leader here that answers. Ask again when they have."
+                        ("Cannot count the records to truncate, because %d partitions have no available leader on this"
+                                        + " cluster. Try again when they have a leader.")
                                 .formatted(terms.size() - ends.size())));
             }
             Map<TopicPartition, LogTip> tips = new HashMap<>();

@@ -57,6 +57,21 @@ public final class SourceComparisons {
             });
             return more;
         }
+
+        /** The topics whose missing records are unknown, because the source has recreated them or no longer lists them. */
+        public List<String> uncompared() {
+            Set<String> compared =
+                    sourceEnds.keySet().stream().map(TopicPartition::topic).collect(Collectors.toSet());
+            return topics.stream()
+                    .filter(topic -> !compared.contains(topic))
+                    .sorted()
+                    .toList();
+        }
+    }
+
+    /** Succeeds if the source responds to a metadata request. */
+    public Future<Void> probe(String link) {
+        return open.source(link).compose(source -> source.topics(name -> false)).mapEmpty();
     }
 
     /** Compares topics that follow their source with it. */
@@ -111,8 +126,7 @@ public final class SourceComparisons {
     public Future<Integer> groups(String link) {
         return open.source(link).compose(MirrorSource::groups).map(found -> (int) found.stream()
                 .filter(group -> cluster.image().mirrors().links().values().stream()
-                        .anyMatch(known ->
-                                known.name().equals(link) && known.groups().takes(group.id())))
+                        .anyMatch(known -> known.name().equals(link) && LocalGroups.isMirrored(known, group)))
                 .count());
     }
 

@@ -50,7 +50,7 @@ final class TermRaises {
             underWay = false;
             if (done.succeeded() && done.result() instanceof Outcome.Refused<Integer> refused) {
                 log.info(
-                        "The terms of {} mirrored partitions could not be raised yet: {}",
+                        "Failed to bump the leader epochs of {} mirror partitions, will retry: {}",
                         terms.size(),
                         refused.refusal().message());
             }

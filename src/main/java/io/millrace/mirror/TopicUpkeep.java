@@ -104,9 +104,9 @@ final class TopicUpkeep {
 
     /** Such a copy may delete what the source keeps. */
     static String unseenSettings(String topic) {
-        return "The settings of " + topic
-                + " cannot be seen at the source, so its copy does not follow them: the link's user"
-                + " there needs DESCRIBE_CONFIGS on the topic.";
+        return "The configs of " + topic
+                + " cannot be read at the source, so they are not mirrored. The link's user needs"
+                + " DESCRIBE_CONFIGS on the topic.";
     }
 
     static SourceTopic sourceTopic(FoundTopic topic, Set<String> changed) {
@@ -164,9 +164,9 @@ final class TopicUpkeep {
         now.forEach((topic, why) -> {
             if (before == null || !why.equals(before.get(topic))) {
                 if (topic.isEmpty()) {
-                    log.warn("No new topics come by the link {}: {}", link, why);
+                    log.warn("Link {} cannot mirror new topics: {}", link, why);
                 } else {
-                    log.warn("{} does not come as it should by the link {}: {}", topic, link, why);
+                    log.warn("Error mirroring topic {} on link {}: {}", topic, link, why);
                 }
             }
         });

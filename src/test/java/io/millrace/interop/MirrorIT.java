@@ -270,7 +270,7 @@ class MirrorIT {
 
             HttpProbe.Answer answer = mirror.http().post("/admin/mirrors", link.encode());
 
-            assertThat(answer.body()).contains("does not answer as a Kafka broker");
+            assertThat(answer.body()).contains("No Kafka broker responded");
             assertThat(mirror.http().get("/admin/mirrors").json().getJsonArray("mirrors"))
                     .isEmpty();
         }

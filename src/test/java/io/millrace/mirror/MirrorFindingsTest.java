@@ -90,6 +90,6 @@ class MirrorFindingsTest {
         assertThat(findings.standing())
                 .filteredOn(finding -> finding.kind().equals("mirror_stalled"))
                 .extracting(Finding::sentence)
-                .containsExactly("orders-0 gets nothing from its source: The source is asleep.");
+                .containsExactly("Mirroring of orders-0 is stalled: The source is asleep.");
     }
 }

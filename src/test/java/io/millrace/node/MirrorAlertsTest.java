@@ -79,10 +79,10 @@ class MirrorAlertsTest {
                         () -> source.http().get("/admin/topics/anew").status() == 404);
                 produce(source, "anew");
 
-                awaitAlert(mirror, "mirror_stalled", "anew-0", "was made anew");
+                awaitAlert(mirror, "mirror_stalled", "anew-0", "deleted or recreated");
                 mirror.http().post("/admin/mirrors/east/promote", "{\"topics\": [\"anew\"], \"now\": true}");
             }
-            awaitAlert(mirror, "mirror_stalled", "be reached");
+            awaitAlert(mirror, "mirror_stalled", "reachable from this broker");
             deleteRecords(sourceDir.resolve("cut-0"));
 
             try (HttpNode source = HttpNode.start(sourceDir, "listeners", "PLAINTEXT://" + bootstrap)) {

@@ -95,11 +95,11 @@ class MirrorOfGuardedSourceTest {
             HttpProbe.Answer wrong = link(mirror, login(guarded, "wrong-secret"));
             HttpProbe.Answer right = link(mirror, login(guarded, "first-secret"));
 
-            assertThat(wrong.body()).contains("refuses the login").doesNotContain("-secret");
+            assertThat(wrong.body()).contains("Authentication with the source").doesNotContain("-secret");
             assertThat(right.status()).as(right.body()).isEqualTo(200);
             awaitEnd(mirror, "orders", 10);
             setPassword(admin, "second-secret"); // Ends the connections of its user.
-            awaitInStatus(mirror, "refuses the login");
+            awaitInStatus(mirror, "Authentication with the source");
             assertThat(mirror.http().get("/admin/mirrors/other").body() + right.body())
                     .doesNotContain("-secret");
             source.http().produceNumbers("orders", 10, 12);
@@ -165,10 +165,7 @@ class MirrorOfGuardedSourceTest {
 
             assertThat(linked.status()).as(linked.body()).isEqualTo(200);
             awaitEnd(mirror, "unseen", 10);
-            awaitInStatus(
-                    mirror,
-                    "does not let this cluster read secret",
-                    "The settings of unseen cannot be seen at the source");
+            awaitInStatus(mirror, "denied access to secret", "configs of unseen cannot be read");
             assertThat(mirror.http().get("/admin/topics/orders").body()).contains("compact");
         }
     }
@@ -197,7 +194,7 @@ class MirrorOfGuardedSourceTest {
                 source.http().produceNumbers("orders", 77_777, 77_778);
                 source.http().produceNumbers("payments", 0, 10);
 
-                awaitInStatus(mirror, "of orders-0 from offset 10 on was not taken, and is asked for again");
+                awaitInStatus(mirror, "orders-0 at offset 10. They will be fetched again");
                 awaitEnd(mirror, "payments", 10);
                 awaitEnd(mirror, "orders", 10);
                 wire.damage("");

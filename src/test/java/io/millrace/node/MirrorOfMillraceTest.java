@@ -126,7 +126,7 @@ class MirrorOfMillraceTest {
             HttpProbe.Answer refused = west.http().post("/admin/mirrors/other/promote", "{}");
 
             assertThat(refused.status()).isEqualTo(409);
-            assertThat(refused.body()).contains("Deleted at the other cluster and made anew: orders.");
+            assertThat(refused.body()).contains("recreated at the source: orders.");
             promote(west, true);
         }
     }
@@ -153,7 +153,7 @@ class MirrorOfMillraceTest {
                     () -> west.http().post("/admin/mirrors/other/promote", "{}"),
                     answer -> {
                         assertThat(answer.status()).as(answer.body()).isEqualTo(409);
-                        return answer.body().contains("Producers still write to the other cluster, to orders");
+                        return answer.body().contains("still writing to orders");
                     });
             stopped.set(true);
             int written = producer.join();

@@ -6,6 +6,7 @@ import io.millrace.common.TopicId;
 import io.millrace.mirror.compare.SourceTopicIds;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -15,10 +16,14 @@ import java.util.concurrent.ExecutionException;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.InvalidPartitionsException;
 
 /**
@@ -89,6 +94,21 @@ record BackTopics(Admin here, Admin there, Predicate<String> selected) {
         return id == null ? TopicId.ZERO : new TopicId(id.getMostSignificantBits(), id.getLeastSignificantBits());
     }
 
+    /** Whether compaction may have removed records from a topic. False if its configs may not be read, so that no difference is excused. */
+    static boolean isCompacted(Admin admin, String topic) throws ExecutionException, InterruptedException {
+        ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
+        try {
+            Config config = admin.describeConfigs(List.of(resource)).all().get().get(resource);
+            ConfigEntry policy = config == null ? null : config.get("cleanup.policy");
+            return policy != null && String.valueOf(policy.value()).contains("compact");
+        } catch (ExecutionException failed) {
+            if (failed.getCause() instanceof AuthorizationException) {
+                return false;
+            }
+            throw failed;
+        }
+    }
+
     /** Adds the partitions to the other cluster that were added here after the cut-over. */
     void addPartitions(Found found) throws ExecutionException, InterruptedException {
         for (String topic : found.growing()) {
@@ -104,8 +124,8 @@ record BackTopics(Admin here, Admin there, Predicate<String> selected) {
                 // A broker that has not seen an earlier request yet still lists the old count.
                 if (!(failed.getCause() instanceof InvalidPartitionsException)) {
                     throw CommandFailure.failed(
-                            ("%s has %d partitions here and fewer at the other cluster, where they could not be added: %s"
-                                            + " Add them there, or grant ALTER on the topic, and run this again.")
+                            ("Failed to increase %s to %d partitions at the source: %s Add the partitions there, or grant"
+                                            + " ALTER on the topic, and run the command again.")
                                     .formatted(
                                             topic,
                                             count,

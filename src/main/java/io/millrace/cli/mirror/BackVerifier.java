@@ -1,6 +1,6 @@
 package io.millrace.cli.mirror;
 
-import io.millrace.common.Quoted;
+import io.millrace.mirror.compare.Comparisons;
 import io.millrace.mirror.compare.Difference;
 import io.millrace.mirror.compare.Difference.Check;
 import io.millrace.mirror.compare.OffsetRange;
@@ -20,20 +20,15 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.Config;
-import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.OffsetSpec;
-import org.apache.kafka.common.GroupType;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.IsolationLevel;
-import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.config.ConfigResource;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Compares both clusters before {@code mirror back --finish} reports success. Offsets differ after the cut-over, so the last committed records
- * are compared by their content. Confined to its command.
+ * Runs the verification for {@code mirror back --finish}. The command works without a link, so both clusters are read with Kafka's clients,
+ * and judged by the same {@link Comparisons} as a link. Confined to its command.
  *
  * @param settingsHere client settings for this cluster
  * @param settingsThere client settings for the other one
@@ -51,33 +46,44 @@ record BackVerifier(BackTopics topics, Map<String, Object> settingsHere, Map<Str
         }
         return tails(topics.here(), settingsHere, ends, partition -> 0).entrySet().stream()
                 .filter(tail -> !QuietPeriod.of(tail.getValue(), nowMs).isOver(nowMs, quietMs))
-                .map(tail -> "A producer wrote to " + tail.getKey() + " here a moment ago, so it may still be running.")
+                .map(tail -> "A producer recently wrote to " + tail.getKey()
+                        + " on this cluster, so it may still be running.")
                 .min(Comparator.naturalOrder());
     }
 
-    /** Committed offsets are not among the results: writing them back reports the ones that failed. */
-    List<Difference> verify(WayBack back, BackTopics.Found found, Set<Check> skipped)
+    /** @param committed the offsets of the groups here, as they were last written back */
+    List<Difference> verify(
+            WayBack back,
+            BackTopics.Found found,
+            Map<String, Map<TopicPartition, OffsetAndMetadata>> committed,
+            Set<Check> skipped)
             throws ExecutionException, InterruptedException {
-        List<Difference> differences = new ArrayList<>(records(back, found.partitions()));
+        List<Difference> differences = new ArrayList<>(beforeCutOver(back, found.partitions()));
         differences.addAll(committedOnlyThere(back, found.partitions()));
-        differences.addAll(onlyThere(found, skipped));
+        differences.addAll(afterCutOver(back, found.partitions()));
+        differences.addAll(onlyThere(found));
         if (!skipped.contains(Check.TOPICS)) {
             differences.addAll(onlyHere(found));
         }
-        if (!skipped.contains(Check.CONFIGS)) {
-            differences.addAll(configs(found.shared().keySet()));
-        }
-        if (!skipped.contains(Check.OFFSETS)) {
-            topics.here().listGroups().all().get().stream()
-                    .filter(group -> group.type().equals(Optional.of(GroupType.SHARE)))
-                    .forEach(group -> differences.add(Difference.warning(
-                            Check.OFFSETS,
-                            "The offsets of share group " + group.groupId() + " are not written back.")));
-        }
+        differences.addAll(new BackMetadataVerifier(topics.here(), topics.there())
+                .verify(found, committed, back::translate, skipped));
         return differences;
     }
 
-    private List<Difference> records(WayBack back, Set<TopicPartition> partitions)
+    /** Up to the cut-over, both logs have the same records at the same offsets. */
+    private List<Difference> beforeCutOver(WayBack back, Set<TopicPartition> partitions)
+            throws ExecutionException, InterruptedException {
+        Map<TopicPartition, Long> startsThere =
+                offsets(topics.there(), partitions, OffsetSpec.earliest(), IsolationLevel.READ_UNCOMMITTED);
+        Map<TopicPartition, OffsetRange> ranges = tailRanges(
+                topics.here(), cutOvers(back, partitions), partition -> startsThere.getOrDefault(partition, 0L));
+        return compare(
+                LastRecords.read(settingsHere, ranges, IsolationLevel.READ_UNCOMMITTED),
+                LastRecords.read(settingsThere, ranges, IsolationLevel.READ_UNCOMMITTED),
+                Comparisons::records);
+    }
+
+    private List<Difference> afterCutOver(WayBack back, Set<TopicPartition> partitions)
             throws ExecutionException, InterruptedException {
         Map<TopicPartition, Long> endsHere =
                 offsets(topics.here(), partitions, OffsetSpec.latest(), IsolationLevel.READ_COMMITTED);
@@ -87,28 +93,49 @@ record BackVerifier(BackTopics topics, Map<String, Object> settingsHere, Map<Str
         back.writtenByOthers(offsets(topics.there(), partitions, OffsetSpec.latest(), IsolationLevel.READ_UNCOMMITTED))
                 .forEach(partition -> differences.add(Difference.different(
                         Check.RECORDS,
-                        "Another producer wrote to " + partition + " at the other cluster while records went back.")));
-        Map<TopicPartition, List<RecordChecksum>> here = tails(topics.here(), settingsHere, endsHere, back::cutOver);
-        Map<TopicPartition, List<RecordChecksum>> there =
-                tails(topics.there(), settingsThere, endsThere, back::cutOver);
-        for (TopicPartition partition : partitions) {
-            List<RecordChecksum> ours = here.getOrDefault(partition, List.of());
-            List<RecordChecksum> theirs = there.getOrDefault(partition, List.of());
-            if (!ours.isEmpty()
-                    && (theirs.isEmpty() || last(ours).crc() != last(theirs).crc())) {
-                differences.add(Difference.different(
-                        Check.RECORDS,
-                        "The last record of " + partition + " is not the last one at the other cluster."));
+                        "Another producer wrote to " + partition
+                                + " at the source while records were replicated back.")));
+        differences.addAll(compare(
+                tails(topics.here(), settingsHere, endsHere, back::cutOver),
+                tails(topics.there(), settingsThere, endsThere, back::cutOver),
+                Comparisons::replicatedBack));
+        return differences;
+    }
+
+    private interface TailRule {
+        Optional<Difference> compare(
+                String partition, List<RecordChecksum> here, List<RecordChecksum> source, boolean compacted);
+    }
+
+    /** The cleanup policy is requested only for a partition that differs. */
+    private List<Difference> compare(
+            Map<TopicPartition, List<RecordChecksum>> here,
+            Map<TopicPartition, List<RecordChecksum>> there,
+            TailRule rule)
+            throws ExecutionException, InterruptedException {
+        List<Difference> differences = new ArrayList<>();
+        for (Map.Entry<TopicPartition, List<RecordChecksum>> tail : here.entrySet()) {
+            TopicPartition partition = tail.getKey();
+            List<RecordChecksum> source = there.getOrDefault(partition, List.of());
+            if (rule.compare(partition.toString(), tail.getValue(), source, false)
+                    .isPresent()) {
+                boolean compacted = BackTopics.isCompacted(topics.here(), partition.topic())
+                        || BackTopics.isCompacted(topics.there(), partition.topic());
+                rule.compare(partition.toString(), tail.getValue(), source, compacted)
+                        .ifPresent(differences::add);
             }
         }
         return differences;
     }
 
+    private static Map<TopicPartition, Long> cutOvers(WayBack back, Set<TopicPartition> partitions) {
+        return partitions.stream().collect(Collectors.toMap(partition -> partition, back::cutOver));
+    }
+
     /** Finds a transaction that the cut-over aborted here and the other cluster committed, among the last offsets that both share. */
     private List<Difference> committedOnlyThere(WayBack back, Set<TopicPartition> partitions)
             throws ExecutionException, InterruptedException {
-        Map<TopicPartition, Long> cutOvers =
-                partitions.stream().collect(Collectors.toMap(partition -> partition, back::cutOver));
+        Map<TopicPartition, Long> cutOvers = new HashMap<>(cutOvers(back, partitions));
         Map<TopicPartition, OffsetRange> ranges = tailRanges(topics.here(), cutOvers, partition -> 0);
         Map<TopicPartition, List<RecordChecksum>> aborted =
                 LastRecords.read(settingsHere, ranges, IsolationLevel.READ_UNCOMMITTED);
@@ -125,12 +152,8 @@ record BackVerifier(BackTopics topics, Map<String, Object> settingsHere, Map<Str
                 .filter(tail -> !Collections.disjoint(tail.getValue(), aborted.getOrDefault(tail.getKey(), List.of())))
                 .map(tail -> Difference.different(
                         Check.RECORDS,
-                        "A transaction in " + tail.getKey() + " was aborted here and committed at the other cluster."))
+                        "A transaction in " + tail.getKey() + " was aborted here and committed at the source."))
                 .toList();
-    }
-
-    private static RecordChecksum last(List<RecordChecksum> records) {
-        return records.get(records.size() - 1);
     }
 
     private static Stream<TopicPartition> withRecords(Admin admin, Set<TopicPartition> partitions)
@@ -143,82 +166,34 @@ record BackVerifier(BackTopics topics, Map<String, Object> settingsHere, Map<Str
     }
 
     /** A topic that only the other cluster has is a warning, because it may never have been selected for the migration. */
-    private List<Difference> onlyThere(BackTopics.Found found, Set<Check> skipped)
-            throws ExecutionException, InterruptedException {
-        return withRecords(topics.there(), topics.onlyThere(found))
+    private List<Difference> onlyThere(BackTopics.Found found) throws ExecutionException, InterruptedException {
+        Set<TopicPartition> extra = topics.onlyThere(found);
+        Map<String, Integer> added =
+                extra.stream().collect(Collectors.toMap(TopicPartition::topic, partition -> 1, Integer::sum));
+        Stream<Difference> counts = found.shared().entrySet().stream()
+                .flatMap(topic -> Comparisons.partitionCounts(
+                        topic.getKey(), topic.getValue(), topic.getValue() + added.getOrDefault(topic.getKey(), 0))
+                        .stream());
+        Stream<Difference> records = withRecords(topics.there(), extra)
                 .map(partition -> found.shared().containsKey(partition.topic())
                         ? Difference.different(
                                 Check.RECORDS,
-                                partition + " exists only at the other cluster, and another producer wrote to it.")
+                                partition + " exists only at the source, and another producer wrote to it.")
                         : Difference.warning(
                                 Check.TOPICS,
-                                partition.topic() + " has records at the other cluster that were not migrated."))
-                .filter(difference -> !skipped.contains(difference.check()))
-                .distinct()
-                .sorted(Comparator.comparing(Difference::severity).thenComparing(Difference::message))
-                .toList();
+                                partition.topic() + " has records at the source that were not migrated."));
+        return Stream.concat(counts, records).toList();
     }
 
     private List<Difference> onlyHere(BackTopics.Found found) throws ExecutionException, InterruptedException {
         return withRecords(topics.here(), BackTopics.partitionsOf(found.onlyHere()))
                 .map(TopicPartition::topic)
                 .distinct()
-                .sorted()
-                .map(
-                        topic -> Difference.different(
-                                Check.TOPICS,
-                                topic
-                                        + " did not come from the other cluster, so its records do not go back. Copy them, or leave it out with --without-topics."))
+                .map(topic -> Difference.different(
+                        Check.TOPICS,
+                        topic + " was not migrated from the source, so its records are not replicated back. Copy them"
+                                + " manually, or exclude the topic with --exclude-topics."))
                 .toList();
-    }
-
-    /** Compares the configs that are set on the topics here. The defaults of the two clusters may differ. */
-    private List<Difference> configs(Set<String> names) throws ExecutionException, InterruptedException {
-        List<ConfigResource> resources = names.stream()
-                .map(name -> new ConfigResource(ConfigResource.Type.TOPIC, name))
-                .toList();
-        Map<ConfigResource, KafkaFuture<Config>> theirs =
-                topics.there().describeConfigs(resources).values();
-        List<Difference> differences = new ArrayList<>();
-        for (Map.Entry<ConfigResource, Config> topic :
-                topics.here().describeConfigs(resources).all().get().entrySet()) {
-            String name = topic.getKey().name();
-            try {
-                for (ConfigEntry entry : topic.getValue().entries()) {
-                    if (entry.source() == ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG) {
-                        compare(
-                                        name,
-                                        entry,
-                                        Objects.requireNonNull(theirs.get(topic.getKey()))
-                                                .get()
-                                                .get(entry.name()))
-                                .ifPresent(differences::add);
-                    }
-                }
-            } catch (ExecutionException failed) {
-                differences.add(Difference.unknown(
-                        Check.CONFIGS,
-                        "The configs of %s could not be read at the other cluster, which needs DESCRIBE_CONFIGS: %s"
-                                .formatted(
-                                        name,
-                                        Quoted.ended(Objects.requireNonNullElse(failed.getCause(), failed)
-                                                .getMessage()))));
-            }
-        }
-        return differences;
-    }
-
-    private static Optional<Difference> compare(String topic, ConfigEntry here, @Nullable ConfigEntry there) {
-        if (there == null) {
-            return Optional.of(Difference.warning(
-                    Check.CONFIGS, "Topic %s: the other cluster has no config %s.".formatted(topic, here.name())));
-        }
-        return Objects.equals(here.value(), there.value())
-                ? Optional.empty()
-                : Optional.of(Difference.different(
-                        Check.CONFIGS,
-                        "Topic %s: %s is %s here and %s at the other cluster."
-                                .formatted(topic, here.name(), here.value(), there.value())));
     }
 
     private static Map<TopicPartition, List<RecordChecksum>> tails(

@@ -13,8 +13,8 @@ final class CheckOptions {
             names = "--skip-checks",
             paramLabel = "check",
             split = ",",
-            description =
-                    "Parts of the verification to skip: topics, configs, offsets, acls, producers, groups. Records are always compared.")
+            description = "Verification checks to skip: topics, configs, offsets, acls, producers, groups. Records are"
+                    + " always compared.")
     private List<String> labels = new ArrayList<>();
 
     Set<Check> skipped() {

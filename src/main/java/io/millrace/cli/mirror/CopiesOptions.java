@@ -9,13 +9,13 @@ import picocli.CommandLine.Parameters;
 
 /** Which copies a command is about. Confined to its command. */
 final class CopiesOptions {
-    @Parameters(arity = "0..*", paramLabel = "topic", description = "Topics; * stands for any characters.")
+    @Parameters(arity = "0..*", paramLabel = "topic", description = "Topic names. * matches any characters.")
     private List<String> topics = new ArrayList<>();
 
-    @Option(names = "--all", description = "All topics of the link at once.")
+    @Option(names = "--all", description = "Select all topics of the link.")
     private boolean all;
 
-    @Option(names = "--link", paramLabel = "name", description = "The link; may be left out where there is one.")
+    @Option(names = "--link", paramLabel = "name", description = "Link name. Optional if there is only one link.")
     private Optional<String> link = Optional.empty();
 
     Optional<String> link() {
@@ -24,7 +24,7 @@ final class CopiesOptions {
 
     List<String> topics() {
         if (all == !topics.isEmpty()) {
-            throw CommandFailure.usage("Name topics, or say --all for all of the link.");
+            throw CommandFailure.usage("Specify either topic names or --all.");
         }
         return all ? List.of("*") : List.copyOf(topics);
     }

@@ -17,9 +17,8 @@ final class CutOverOptions {
     @Option(
             names = "--quiet-period",
             paramLabel = "duration",
-            description =
-                    "How long the source must have had no writes before the cut-over. Default: twice the longest recent pause between writes,"
-                            + " at least 5s and at most 45s.")
+            description = "How long the source must be without writes before the cut-over. Default: twice the longest"
+                    + " recent pause between writes, at least 5s and at most 45s.")
     private Optional<Duration> quietPeriod = Optional.empty();
 
     Duration timeout() {

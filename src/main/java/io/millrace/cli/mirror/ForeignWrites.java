@@ -71,8 +71,7 @@ final class ForeignWrites {
             Timer timer = Time.SYSTEM.timer(WayBack.PATIENCE);
             for (; consumer.position(partition, WayBack.PATIENCE) < to; timer.update()) {
                 if (timer.isExpired()) {
-                    throw new TimeoutException(
-                            "The records of " + partition + " at the other cluster could not be read");
+                    throw new TimeoutException("Timed out reading the records of " + partition + " from the source");
                 }
                 for (ConsumerRecord<byte[], byte[]> record : consumer.poll(POLL)) {
                     if (record.offset() < to) {

@@ -3,6 +3,7 @@ package io.millrace.cli.mirror;
 import io.millrace.mirror.compare.OffsetRange;
 import io.millrace.mirror.compare.RecordChecksum;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -15,11 +16,12 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.common.utils.Timer;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the last records of partitions, and keeps the checksums of their keys and values. Stateless; blocks. */
+/** Reads the last records of partitions, and keeps the checksums of their keys, values and headers. Stateless; blocks. */
 final class LastRecords {
     private static final Duration POLL = Duration.ofMillis(100);
 
@@ -38,8 +40,8 @@ final class LastRecords {
             Timer timer = Time.SYSTEM.timer(WayBack.PATIENCE);
             for (; !open.isEmpty(); timer.update()) {
                 if (timer.isExpired()) {
-                    throw new TimeoutException(
-                            "The last records of " + open.keySet().iterator().next() + " could not be read");
+                    throw new TimeoutException("Timed out reading the last records of "
+                            + open.keySet().iterator().next());
                 }
                 ConsumerRecords<byte[], byte[]> records = consumer.poll(POLL);
                 records.nextOffsets().forEach((partition, next) -> {
@@ -61,8 +63,16 @@ final class LastRecords {
 
     private static RecordChecksum checksum(ConsumerRecord<byte[], byte[]> record) {
         List<@Nullable ByteBuffer> fields = new ArrayList<>();
-        fields.add(record.key() == null ? null : ByteBuffer.wrap(record.key()));
-        fields.add(record.value() == null ? null : ByteBuffer.wrap(record.value()));
+        fields.add(wrap(record.key()));
+        fields.add(wrap(record.value()));
+        for (Header header : record.headers()) {
+            fields.add(StandardCharsets.UTF_8.encode(header.key()));
+            fields.add(wrap(header.value()));
+        }
         return RecordChecksum.of(record.offset(), record.timestamp(), fields);
+    }
+
+    private static @Nullable ByteBuffer wrap(byte @Nullable [] bytes) {
+        return bytes == null ? null : ByteBuffer.wrap(bytes);
     }
 }

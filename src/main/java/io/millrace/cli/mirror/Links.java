@@ -22,7 +22,12 @@ final class Links {
     }
 
     List<JsonObject> all() throws InterruptedException {
-        return objects(node.ask(PATH).getJsonArray("mirrors"));
+        return objects(overview().getJsonArray("mirrors"));
+    }
+
+    /** All links, and the brokers that did not report on them. */
+    JsonObject overview() throws InterruptedException {
+        return node.ask(PATH);
     }
 
     /** One link by its name, or the only one there is. */
@@ -31,7 +36,7 @@ final class Links {
         if (wanted.isPresent()) {
             if (!names.contains(wanted.get())) {
                 throw CommandFailure.failed(
-                        "There is no link '" + wanted.get() + "'. 'millrace mirror list' shows all.");
+                        "Link '" + wanted.get() + "' does not exist. Run 'millrace mirror list' to list the links.");
             }
             return wanted.get();
         }
@@ -39,8 +44,9 @@ final class Links {
             return names.get(0);
         }
         throw names.isEmpty()
-                ? CommandFailure.failed("Nothing is mirrored here. 'millrace mirror create' begins to.")
-                : CommandFailure.usage("Name the link with --link: there are " + Wording.names(names) + ".");
+                ? CommandFailure.failed("This cluster has no mirror links. Create one with 'millrace mirror create'.")
+                : CommandFailure.usage("This cluster has more than one link. Specify one of: " + Wording.names(names)
+                        + ". The promote and failover commands take it as --link.");
     }
 
     JsonObject one(String link) throws InterruptedException {

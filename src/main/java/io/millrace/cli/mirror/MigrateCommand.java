@@ -23,14 +23,15 @@ import picocli.CommandLine.Option;
 @Command(
         name = "migrate",
         description = {
-            "Lead a running Kafka cluster over to this one: topics with their offsets, and the positions of groups.",
+            "Migrate a live Kafka cluster to this cluster, preserving record offsets and committed"
+                    + " consumer offsets.",
             "",
-            "  millrace migrate --from kafka:9092    shows a plan, asks, copies, and shows how far it is",
-            "  millrace migrate --verify             compares both clusters",
-            "  millrace migrate --cut-over           once clients are stopped: makes everything writable here",
-            "  millrace migrate --undo               before that: removes the copies again",
+            "  millrace migrate --from kafka:9092    show the plan, start mirroring and report progress",
+            "  millrace migrate --verify             compare both clusters",
+            "  millrace migrate --cut-over           make the topics writable, after you stop the clients",
+            "  millrace migrate --undo               delete the mirror topics, before the cut-over",
             "",
-            "The other cluster is only read. Until the cut-over it goes on as if nothing had happened, and so may its clients."
+            "Millrace only reads from the source cluster, so its clients are not affected until the cut-over."
         })
 public final class MigrateCommand implements Callable<Integer> {
     private static final String LINK = "migration";
@@ -41,10 +42,12 @@ public final class MigrateCommand implements Callable<Integer> {
     @Mixin
     private SourceOptions source = new SourceOptions();
 
-    @Option(names = "--cut-over", description = "Wait until nothing is missing, and make all copies writable here.")
+    @Option(
+            names = "--cut-over",
+            description = "Wait until the verification passes, then make all mirror topics writable.")
     private boolean cutOver;
 
-    @Option(names = "--undo", description = "Delete the copies and forget the other cluster, after asking.")
+    @Option(names = "--undo", description = "Delete the mirror topics and the link. Prompts for confirmation.")
     private boolean undo;
 
     @Option(
@@ -58,12 +61,12 @@ public final class MigrateCommand implements Callable<Integer> {
     @Mixin
     private CheckOptions checks = new CheckOptions();
 
-    @Option(names = "--dry-run", description = "Only show the plan.")
+    @Option(names = "--dry-run", description = "Show the plan without applying it.")
     private boolean dryRun;
 
     @Option(
             names = {"-y", "--yes"},
-            description = "Do not ask.")
+            description = "Skip the confirmation prompt.")
     private boolean yes;
 
     @Mixin
@@ -77,7 +80,7 @@ public final class MigrateCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException, IOException {
         if (Stream.of(cutOver, undo, verify).filter(given -> given).count() > 1) {
-            throw CommandFailure.usage("--cut-over, --undo and --verify exclude each other.");
+            throw CommandFailure.usage("--cut-over, --undo and --verify are mutually exclusive.");
         }
         if (dryRun && (cutOver || undo)) {
             throw CommandFailure.usage(
@@ -90,9 +93,10 @@ public final class MigrateCommand implements Callable<Integer> {
         if (cutOver || undo || verify || !source.isGiven()) {
             if (!begun) {
                 throw source.isGiven()
-                        ? CommandFailure.usage("Copy first: leave out --cut-over, --undo and --verify.")
+                        ? CommandFailure.usage(
+                                "The migration has not started. Run the command without --cut-over, --undo and --verify first.")
                         : CommandFailure.usage(
-                                "No migration is under way. Begin one with: millrace migrate --from host:port");
+                                "No migration is in progress. Start one with: millrace migrate --from host:port");
             }
         } else {
             begin(links);
@@ -114,11 +118,10 @@ public final class MigrateCommand implements Callable<Integer> {
         JsonObject link = new MigrationTable(console, clock, links, LINK).awaitVerified(skipped);
         console.note(
                 link.getLong("following") == 0
-                        ? "Nothing is copied any more: " + Wording.count(link.getLong("own"), "topic")
-                                + " can be written here since the cut-over. 'millrace mirror delete " + LINK
-                                + "' forgets the other cluster."
-                        : "Everything is here, and what is written to the other cluster follows. When producers and consumers are"
-                                + " stopped: millrace migrate --cut-over");
+                        ? "The cut-over is complete: " + Wording.count(link.getLong("own"), "topic")
+                                + " promoted. Run 'millrace mirror delete " + LINK + "' to remove the link."
+                        : "The mirror topics have caught up, and new records are mirrored continuously. Stop the"
+                                + " producers and consumers, then run: millrace migrate --cut-over");
         return ExitCode.OK;
     }
 
@@ -136,15 +139,15 @@ public final class MigrateCommand implements Callable<Integer> {
     private int cutOver(Links links, Set<Check> skipped) throws InterruptedException {
         List<String> promoted = new TakeOver(console, clock, links).finish(LINK, List.of("*"), cutOverOptions, skipped);
         if (promoted.isEmpty() && links.one(LINK).getLong("own") == 0) {
-            throw CommandFailure.failed("No topic was migrated. 'millrace mirror describe " + LINK + "' shows why.");
+            throw CommandFailure.failed(
+                    "No topics were migrated. Run 'millrace mirror describe " + LINK + "' to see the errors.");
         }
         console.note(
                 promoted.isEmpty()
-                        ? "Everything was writable here already."
-                        : Wording.count(promoted.size(), "topic")
-                                + " can be written here now. Start producers and"
-                                + " consumers with the address of this cluster.");
-        console.note("Once nobody needs the other cluster any more: millrace mirror delete " + LINK);
+                        ? "All topics are already writable."
+                        : "The cut-over is complete: " + Wording.count(promoted.size(), "topic")
+                                + " now writable. Start producers and consumers with the bootstrap address of this cluster.");
+        console.note("When you no longer need the source cluster, run: millrace mirror delete " + LINK);
         return ExitCode.OK;
     }
 
@@ -153,8 +156,8 @@ public final class MigrateCommand implements Callable<Integer> {
         if (link.getLong("own") > 0) {
             throw CommandFailure.failed(
                     "The migration cannot be undone after the cut-over: " + Wording.count(link.getLong("own"), "topic")
-                            + " may have records that only this cluster has. 'millrace mirror back' writes them to the other cluster, and"
-                            + " 'millrace mirror delete " + LINK + "' removes the link.");
+                            + " may have records that exist only on this cluster. Use 'millrace mirror back' to replicate"
+                            + " them to the source, and 'millrace mirror delete " + LINK + "' to remove the link.");
         }
         List<String> copies = Links.objects(link.getJsonArray("topics")).stream()
                 .filter(topic -> topic.getString("state").equals("follows"))
@@ -162,15 +165,15 @@ public final class MigrateCommand implements Callable<Integer> {
                 .toList();
         Confirmation.require(
                 console,
-                List.of("To be deleted here, and left as they are at the other cluster: "
-                        + Wording.count(copies.size(), "copy").replace("copys", "copies") + " "
-                        + Wording.names(copies)),
+                List.of(Wording.count(copies.size(), "mirror topic")
+                        + " will be deleted from this cluster and kept at the source: " + Wording.names(copies)),
                 yes);
         for (String topic : copies) {
             options.node().delete("/admin/topics/" + NodeHttp.escaped(topic));
         }
         links.delete(LINK);
-        console.note("The migration is undone.");
+        console.note("Deleted the mirror topics and the link. Any ACLs, quotas and group configs that were"
+                + " mirrored remain on this cluster.");
         return ExitCode.OK;
     }
 }

@@ -61,11 +61,12 @@ final class MigrationTable {
                 if (!result.blocks() || expired) {
                     result.require(
                             console,
-                            "The link keeps running. Remove the causes, then check with 'millrace mirror verify " + link
+                            "The link is still running. Fix the causes, then run 'millrace mirror verify " + link
                                     + "'.");
                     if (topics.isEmpty()) {
                         throw CommandFailure.failed(
-                                "No topic is mirrored: the source has none that the link selects and its user may describe.");
+                                "No topics are mirrored. The source has no topics that match the link's filter and that its"
+                                        + " user is authorized to describe.");
                     }
                     return now;
                 }
@@ -103,7 +104,7 @@ final class MigrationTable {
     }
 
     private static List<String> rows(List<JsonObject> topics) {
-        Table table = new Table("topic", "records here", "missing", "done");
+        Table table = new Table("topic", "mirrored records", "lag", "progress");
         topics.stream()
                 .sorted(Comparator.comparingLong((JsonObject topic) -> topic.getLong("records_behind"))
                         .reversed())
@@ -120,20 +121,20 @@ final class MigrationTable {
 
     private String total(JsonObject now) {
         if (Links.objects(now.getJsonArray("topics")).stream().allMatch(topic -> topic.getLong("source_end") == 0)) {
-            return "The other cluster is being asked what it has.";
+            return "Waiting for end offsets from the source.";
         }
         long missing = now.getLong("records_behind");
         Look first = looks.getFirst();
         Look last = looks.getLast();
         if (!now.getBoolean("lag_known", true)) {
-            return Wording.count(last.records(), "record") + " here, missing: "
+            return Wording.count(last.records(), "record") + " mirrored, lag: "
                     + MirrorDescribeCommand.recordsBehind(now);
         }
         double seconds = Math.max(1, last.atMs() - first.atMs()) / 1e3;
         double rate = (last.records() - first.records()) / seconds;
         String left = missing == 0
                 ? ""
-                : rate < 1 ? ", nothing comes now" : ", " + Spans.of(Math.round(missing / rate)) + " left";
+                : rate < 1 ? ", no progress" : ", " + Spans.of(Math.round(missing / rate)) + " remaining";
         return String.format(
                 Locale.ROOT,
                 "%d %% of %s, %,.0f records/s, %s/s%s",

@@ -37,9 +37,10 @@ import picocli.CommandLine.Option;
 @Command(
         name = "back",
         description = {
-            "Write what is new here into the cluster that the topics came from, so that applications can return to it:",
+            "Replicate new records back to the source cluster, so that you can roll back a migration. For"
+                    + " example:",
             "mirror back --to kafka:9092",
-            "Runs until it is interrupted, and goes on where it was when it is started again."
+            "Runs until it is interrupted. When restarted, it resumes where it stopped."
         })
 final class MirrorBackCommand implements Callable<Integer> {
     private static final long STATUS_MS = 5_000;
@@ -48,38 +49,45 @@ final class MirrorBackCommand implements Callable<Integer> {
     private final Console console;
     private final Clock clock;
 
-    @Option(names = "--to", paramLabel = "host:port", required = true, description = "Broker of the other cluster.")
+    @Option(
+            names = "--to",
+            paramLabel = "host:port",
+            required = true,
+            description = "Bootstrap servers of the source cluster.")
     private String to = "";
 
     @Option(
             names = "--to-config",
             paramLabel = "file",
-            description = "Properties file with settings of a Kafka client for the other cluster.")
+            description = "Properties file with the Kafka client configuration for the source cluster.")
     private Optional<Path> toConfig = Optional.empty();
 
     @Option(
             names = "--topics",
             paramLabel = "name",
             split = ",",
-            description =
-                    "Topics to write back; * stands for any characters. Default: all that are the same by their ids.")
+            description = "Topics to replicate back. * matches any characters. Default: all topics that have the same"
+                    + " topic ID on both clusters.")
     private List<String> topics = List.of("*");
 
-    @Option(names = "--without-topics", paramLabel = "name", split = ",", description = "Topics to leave out.")
+    @Option(
+            names = {"--exclude-topics", "--without-topics"},
+            paramLabel = "name",
+            split = ",",
+            description = "Topics to exclude.")
     private List<String> withoutTopics = List.of();
 
     @Option(
             names = "--finish",
-            description =
-                    "End when nothing is missing there, and verify that. Producers of this cluster have to be stopped.")
+            description = "Exit after all records are replicated and both clusters are verified. Stop the producers of"
+                    + " this cluster first.")
     private boolean finish;
 
     @Option(
             names = "--quiet-period",
             paramLabel = "duration",
-            description =
-                    "With --finish: how long this cluster must have had no writes. Default: twice the longest recent pause between writes,"
-                            + " at least 5s and at most 45s.")
+            description = "With --finish, how long this cluster must be without writes. Default: twice the longest"
+                    + " recent pause between writes, at least 5s and at most 45s.")
     private Optional<Duration> quietPeriod = Optional.empty();
 
     @Mixin
@@ -87,7 +95,7 @@ final class MirrorBackCommand implements Callable<Integer> {
 
     @Option(
             names = {"-y", "--yes"},
-            description = "Do not ask.")
+            description = "Skip the confirmation prompt.")
     private boolean yes;
 
     @Mixin
@@ -121,8 +129,8 @@ final class MirrorBackCommand implements Callable<Integer> {
         } catch (ExecutionException | KafkaException failed) {
             throw isReplaced(failed)
                     ? CommandFailure.failed(
-                            "Another 'millrace mirror back' to " + to
-                                    + " has begun and goes on: only one can write there.",
+                            "This process was fenced by another 'millrace mirror back' to " + to
+                                    + ". Only one can run at a time.",
                             failed)
                     : ClientErrors.explain(failed);
         }
@@ -130,18 +138,18 @@ final class MirrorBackCommand implements Callable<Integer> {
 
     private List<String> plan(BackTopics.Found found) {
         if (found.shared().isEmpty()) {
-            throw CommandFailure.failed(
-                    "No topic of this cluster came from " + to + ": the ids of topics are compared, not their names.");
+            throw CommandFailure.failed("No topic on this cluster was migrated from " + to
+                    + ". Topics are matched by topic ID, not by name.");
         }
         List<String> plan = new ArrayList<>();
-        plan.add("What is new here is written to " + to + ", where nobody else may write to these topics: "
+        plan.add("New records will be replicated to " + to + ". No other producer may write to these topics there: "
                 + Wording.names(List.copyOf(found.shared().keySet())));
         if (!found.growing().isEmpty()) {
-            plan.add("Partitions that were added here are added there too: "
+            plan.add("Partitions that were added on this cluster will be added at the source: "
                     + Wording.names(List.copyOf(found.growing())));
         }
         if (!found.onlyHere().isEmpty()) {
-            plan.add("These topics did not come from there and do not go back: "
+            plan.add("These topics were not migrated from the source and will not be replicated back: "
                     + Wording.names(List.copyOf(found.onlyHere().keySet())));
         }
         return plan;
@@ -179,7 +187,7 @@ final class MirrorBackCommand implements Callable<Integer> {
                 if (!begun || passing.isEmpty()) {
                     throw failed;
                 }
-                console.note("One of the clusters does not answer, and it goes on where it was when both do: "
+                console.note("One of the clusters is unavailable. Replication will resume when both respond: "
                         + passing.get());
                 Thread.sleep(PAUSE_MS);
             }
@@ -203,17 +211,16 @@ final class MirrorBackCommand implements Callable<Integer> {
                 console.note("Topics or partitions have changed. Continuing with the current ones.");
                 return false;
             }
-            List<Difference> unmoved =
-                    back.bringPositions(positions(verifier.topics().here()));
+            Map<String, Map<TopicPartition, OffsetAndMetadata>> committed =
+                    positions(verifier.topics().here());
+            List<Difference> unmoved = back.bringPositions(committed);
             long lost = deleted + back.deleted();
-            console.note(
-                    Wording.count(written, "record") + " went back, " + back.missing() + " offsets are missing there."
-                            + (lost == 0 ? "" : " " + lost + " were deleted here before they could go back."));
+            console.note("Replicated " + Wording.count(written, "record") + " back, lag: " + back.missing() + "."
+                    + (lost == 0 ? "" : " " + lost + " offsets were deleted here before they were replicated."));
             if (!done) {
                 unmoved.forEach(difference -> console.note(difference.message()));
-            } else if (isVerified(
-                    back, verifier, found, skipped.contains(Check.OFFSETS) ? List.of() : unmoved, skipped)) {
-                console.note("Applications can go on at " + to + ".");
+            } else if (isVerified(back, verifier, found, committed, unmoved, skipped)) {
+                console.note("Applications can resume on " + to + ".");
                 return true;
             }
             nextStatusMs = clock.monotonicMs() + STATUS_MS;
@@ -231,9 +238,14 @@ final class MirrorBackCommand implements Callable<Integer> {
 
     /** False if records arrived during the verification; a difference ends the command. */
     private boolean isVerified(
-            WayBack back, BackVerifier verifier, BackTopics.Found found, List<Difference> unmoved, Set<Check> skipped)
+            WayBack back,
+            BackVerifier verifier,
+            BackTopics.Found found,
+            Map<String, Map<TopicPartition, OffsetAndMetadata>> committed,
+            List<Difference> unmoved,
+            Set<Check> skipped)
             throws ExecutionException, InterruptedException {
-        List<Difference> differences = new ArrayList<>(verifier.verify(back, found, skipped));
+        List<Difference> differences = new ArrayList<>(verifier.verify(back, found, committed, skipped));
         if (back.missing() > 0) {
             return false;
         }
@@ -241,13 +253,13 @@ final class MirrorBackCommand implements Callable<Integer> {
         long lost = deleted + back.deleted();
         if (lost > 0) {
             differences.add(Difference.different(
-                    Check.RECORDS, lost + " offsets were deleted here before they could go back."));
+                    Check.RECORDS, lost + " offsets were deleted here before they were replicated."));
         }
-        new Verification(found.partitions().size(), differences, 0, skipped)
+        Verification.of(found.partitions().size(), differences, skipped)
                 .require(
                         console,
-                        "Check these differences before applications return to " + to
-                                + ". --skip-checks accepts all but those in records.");
+                        "Resolve these differences before you move applications to " + to
+                                + ". --skip-checks can skip every check except records.");
         return true;
     }
 

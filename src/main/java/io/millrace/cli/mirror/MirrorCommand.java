@@ -13,8 +13,10 @@ import picocli.CommandLine.Spec;
         name = "mirror",
         synopsisSubcommandLabel = "COMMAND",
         description = {
-            "Copy topics of another cluster, with their offsets and the positions of groups, and take over from it.",
-            "The other cluster may be any Kafka or Millrace. To move from a Kafka for good, see: millrace migrate"
+            "Mirror topics from another cluster, preserving record offsets and committed offsets, and"
+                    + " fail over to the mirrors.",
+            "The source can be a Kafka or a Millrace cluster. To move from Kafka permanently, use"
+                    + " 'millrace migrate'."
         })
 public final class MirrorCommand implements Runnable {
     @Spec
@@ -30,7 +32,7 @@ public final class MirrorCommand implements Runnable {
                 .addSubcommand("pause", new MirrorPauseCommand(console))
                 .addSubcommand("resume", new MirrorResumeCommand(console))
                 .addSubcommand("promote", new MirrorPromoteCommand(console, clock))
-                .addSubcommand("failover", new MirrorFailoverCommand(console))
+                .addSubcommand("failover", new MirrorFailoverCommand(console, clock))
                 .addSubcommand("reverse", new MirrorReverseCommand(console, clock))
                 .addSubcommand("back", new MirrorBackCommand(console, clock))
                 .addSubcommand("delete", new MirrorDeleteCommand(console));
@@ -38,6 +40,6 @@ public final class MirrorCommand implements Runnable {
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "Which mirror command?");
+        throw new ParameterException(spec.commandLine(), "Missing mirror subcommand.");
     }
 }

@@ -17,25 +17,25 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "create",
         description = {
-            "Begin to copy topics of another cluster, after asking. For example:",
+            "Create a link that mirrors topics from another cluster. Prompts for confirmation. For example:",
             "mirror create west --from kafka.west.example:9092 --topics 'orders*'",
-            "The copies have the offsets of the originals and cannot be written until they are promoted."
+            "Mirror topics have the same offsets as their source, and are read-only until they are promoted."
         })
 final class MirrorCreateCommand implements Callable<Integer> {
     private final Console console;
 
-    @Parameters(paramLabel = "link", description = "A name for the way to the other cluster.")
+    @Parameters(paramLabel = "link", description = "Name for the new link.")
     private String name = "";
 
     @Mixin
     private SourceOptions source = new SourceOptions();
 
-    @Option(names = "--dry-run", description = "Only say what would come.")
+    @Option(names = "--dry-run", description = "Show the plan without applying it.")
     private boolean dryRun;
 
     @Option(
             names = {"-y", "--yes"},
-            description = "Do not ask.")
+            description = "Skip the confirmation prompt.")
     private boolean yes;
 
     @Mixin
@@ -56,7 +56,7 @@ final class MirrorCreateCommand implements Callable<Integer> {
         }
         Confirmation.require(console, plan, yes);
         links.create(link);
-        console.note("They are being copied; 'millrace mirror describe " + name + "' shows how far they are.");
+        console.note("Created link " + name + ". Run 'millrace mirror describe " + name + "' to see its progress.");
         return ExitCode.OK;
     }
 }

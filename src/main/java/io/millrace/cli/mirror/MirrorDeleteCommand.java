@@ -19,16 +19,16 @@ import picocli.CommandLine.Parameters;
 /** Ends a link. */
 @Command(
         name = "delete",
-        description = "Forget the way to another cluster, once nothing is copied from it any more, after asking.")
+        description = "Delete a link whose mirror topics are all promoted or deleted. Prompts for confirmation.")
 final class MirrorDeleteCommand implements Callable<Integer> {
     private final Console console;
 
-    @Parameters(paramLabel = "link", description = "Name of the link.")
+    @Parameters(paramLabel = "link", description = "Link name.")
     private String name = "";
 
     @Option(
             names = {"-y", "--yes"},
-            description = "Do not ask.")
+            description = "Skip the confirmation prompt.")
     private boolean yes;
 
     @Mixin
@@ -44,13 +44,13 @@ final class MirrorDeleteCommand implements Callable<Integer> {
         JsonObject link = links.one(links.name(Optional.of(name)));
         if (link.getLong("following") == 0) { // Otherwise it is refused, and there is nothing to ask.
             List<String> plan = new ArrayList<>(MirrorDescribeCommand.troubles(link, "left_behind"));
-            plan.add("To be forgotten here: the address and the login of " + link.getString("source") + ". "
-                    + Wording.count(link.getLong("own"), "topic") + " that came from there stay as they are.");
-            plan.add("The source is then no longer checked for records that were written after the cut-over.");
+            plan.add("The address and credentials of " + link.getString("source") + " will be deleted. "
+                    + Wording.count(link.getLong("own"), "promoted topic") + " will be kept.");
+            plan.add("The source will no longer be checked for records that were written after the cut-over.");
             Confirmation.require(console, plan, yes);
         }
         links.delete(name);
-        console.note("The link " + name + " is gone; topics that came by it stay.");
+        console.note("Deleted link " + name + ". Its topics were kept.");
         return ExitCode.OK;
     }
 }

@@ -20,15 +20,11 @@ import picocli.CommandLine.Parameters;
 /** Shows how far the copies of a link are, and what keeps them. */
 @Command(
         name = "describe",
-        description =
-                "Show how far the copies of topics are behind, what a failover would lose now, and what is wrong.")
+        description = "Show the lag and errors of a link's topics, and what a failover would lose now.")
 final class MirrorDescribeCommand implements Callable<Integer> {
     private final Console console;
 
-    @Parameters(
-            arity = "0..1",
-            paramLabel = "link",
-            description = "Name of the link; may be left out where there is one.")
+    @Parameters(arity = "0..1", paramLabel = "link", description = "Link name. Optional if there is only one link.")
     private Optional<String> name = Optional.empty();
 
     @Option(names = "--partitions", description = "Show each partition.")
@@ -47,8 +43,8 @@ final class MirrorDescribeCommand implements Callable<Integer> {
         JsonObject link = links.one(links.name(name));
         settings(link).forEach(console::say);
         Table table = partitions
-                ? new Table("topic", "partition", "end here", "end there", "records behind", "time behind")
-                : new Table("topic", "state", "records behind", "time behind");
+                ? new Table("topic", "partition", "end offset", "source end offset", "lag", "time lag")
+                : new Table("topic", "state", "lag", "time lag");
         for (JsonObject topic : Links.objects(link.getJsonArray("topics"))) {
             if (partitions) {
                 Links.objects(topic.getJsonArray("partitions"))
@@ -58,34 +54,34 @@ final class MirrorDescribeCommand implements Callable<Integer> {
                                 partition.getLong("end"),
                                 partition.getValue("source_end") == null ? "?" : partition.getLong("source_end"),
                                 recordsBehind(partition),
-                                Spans.behind(partition.getLong("ms_behind"))));
+                                timeBehind(partition)));
             } else {
                 boolean follows = topic.getString("state").equals("follows");
                 table.row(
                         topic.getString("topic"),
-                        follows ? "copied" : "promoted",
+                        follows ? "mirroring" : "promoted",
                         follows ? recordsBehind(topic) : "-",
-                        follows ? Spans.behind(topic.getLong("ms_behind")) : "-");
+                        follows ? timeBehind(topic) : "-");
             }
         }
         table.print(console);
         troubles(link).forEach(console::say);
+        unanswered(link).ifPresent(console::say);
         if (link.getLong("following") > 0) {
             console.say("A failover now would lose " + loss(link)
                     + (offsetsStalled(link)
-                            ? ". Groups whose committed offsets are not mirrored would lose their progress"
-                            : "")
-                    + ".");
+                            ? ". Groups whose committed offsets are not mirrored would lose their progress."
+                            : ". Groups would also lose their most recent offset commits."));
         }
         return ExitCode.OK;
     }
 
     static List<String> settings(JsonObject link) {
         List<String> lines = new ArrayList<>();
-        lines.add(link.getString("name") + " copies from " + link.getString("source") + ".");
+        lines.add("Link " + link.getString("name") + " mirrors from " + link.getString("source") + ".");
         for (String kind : List.of("topics", "groups")) {
-            List<String> wanted = patterns(link, kind + "_wanted");
-            List<String> unwanted = patterns(link, kind + "_unwanted");
+            List<String> wanted = texts(link, kind + "_wanted");
+            List<String> unwanted = texts(link, kind + "_unwanted");
             if (!wanted.equals(List.of("*")) || !unwanted.isEmpty()) {
                 lines.add("It mirrors the " + kind + " " + String.join(", ", wanted)
                         + (unwanted.isEmpty() ? "" : ", except " + String.join(", ", unwanted)) + ".");
@@ -104,7 +100,7 @@ final class MirrorDescribeCommand implements Callable<Integer> {
         return lines;
     }
 
-    private static List<String> patterns(JsonObject link, String field) {
+    private static List<String> texts(JsonObject link, String field) {
         return link.getJsonArray(field).stream().map(String::valueOf).toList();
     }
 
@@ -115,6 +111,21 @@ final class MirrorDescribeCommand implements Callable<Integer> {
             return Long.toString(records);
         }
         return records == 0 ? "unknown" : "at least " + records;
+    }
+
+    /** Of a link, a topic or a partition. Partitions without a report add nothing to the time, so 0 proves nothing while the lag is unknown. */
+    static String timeBehind(JsonObject status) {
+        long ms = status.getLong("ms_behind");
+        return ms < 1_000 && !status.getBoolean("lag_known", true) ? "unknown" : Spans.behind(ms);
+    }
+
+    /** Each broker reports only its own errors, so a status without some brokers may look healthier than it is. */
+    static Optional<String> unanswered(JsonObject status) {
+        List<String> brokers = texts(status, "unanswered");
+        return brokers.isEmpty()
+                ? Optional.empty()
+                : Optional.of("No response from " + (brokers.size() == 1 ? "broker " : "brokers ")
+                        + String.join(", ", brokers) + ". Lag and errors may be incomplete.");
     }
 
     static boolean offsetsStalled(JsonObject link) {
@@ -138,15 +149,15 @@ final class MirrorDescribeCommand implements Callable<Integer> {
             return "an unknown number of records" + (records == 0 ? "" : ", at least " + records);
         }
         if (records > 0 || ms >= 1_000) {
-            return Wording.count(records, "record") + " that are known of, and what was written in the last "
-                    + Spans.behind(ms);
+            return "at least " + Wording.count(records, "record") + ", from the last " + Spans.behind(ms)
+                    + " of writes";
         }
         boolean troubled =
                 status.containsKey("troubles") && !troubles(status, "sync").isEmpty();
         if (troubled) {
-            return "what the errors above keep from being mirrored";
+            return "any data that is not mirrored because of the errors above";
         }
-        return status.containsKey("troubles") && offsetsStalled(status) ? "no records" : "nothing";
+        return "no records, as of the last fetch from the source";
     }
 
     /**
@@ -163,7 +174,7 @@ final class MirrorDescribeCommand implements Callable<Integer> {
         return Stream.concat(ofTopic, ofPartitions)
                 .filter(Objects::nonNull)
                 .findFirst()
-                .map(why -> "all that has not come, and nobody here knows how much that is: " + why)
+                .map(why -> "an unknown number of records: " + why)
                 .orElseGet(() -> loss(topic));
     }
 

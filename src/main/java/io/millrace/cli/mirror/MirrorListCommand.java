@@ -10,9 +10,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** Lists the links to other clusters. */
-@Command(
-        name = "list",
-        description = "List the clusters that topics are copied from, and how far behind the copies are.")
+@Command(name = "list", description = "List the links to source clusters, with their replication lag.")
 final class MirrorListCommand implements Callable<Integer> {
     private final Console console;
 
@@ -25,20 +23,22 @@ final class MirrorListCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        Table table =
-                new Table("link", "source", "copied", "promoted", "records behind", "time behind", "troubles", "state");
-        for (JsonObject link : new Links(options.node()).all()) {
+        Table table = new Table("link", "source", "mirroring", "promoted", "lag", "time lag", "errors", "state");
+        JsonObject overview = new Links(options.node()).overview();
+        for (JsonObject link : Links.objects(overview.getJsonArray("mirrors"))) {
+            boolean promoted = link.getLong("following") == 0 && link.getLong("own") > 0;
             table.row(
                     link.getString("name"),
                     link.getString("source"),
                     link.getLong("following"),
                     link.getLong("own"),
-                    MirrorDescribeCommand.recordsBehind(link),
-                    Spans.behind(link.getLong("ms_behind")),
-                    link.getJsonArray("troubles").size(),
+                    promoted ? "-" : MirrorDescribeCommand.recordsBehind(link),
+                    promoted ? "-" : MirrorDescribeCommand.timeBehind(link),
+                    link.getJsonArray("troubles").size() + link.getLong("stalled_partitions", 0L),
                     link.getBoolean("paused", false) ? "paused" : "running");
         }
         table.print(console);
+        MirrorDescribeCommand.unanswered(overview).ifPresent(console::note);
         return ExitCode.OK;
     }
 }

@@ -18,10 +18,7 @@ import picocli.CommandLine.Parameters;
 final class MirrorPauseCommand implements Callable<Integer> {
     private final Console console;
 
-    @Parameters(
-            arity = "0..1",
-            paramLabel = "link",
-            description = "Name of the link; may be left out where there is one.")
+    @Parameters(arity = "0..1", paramLabel = "link", description = "Link name. Optional if there is only one link.")
     private Optional<String> name = Optional.empty();
 
     @Mixin
@@ -36,8 +33,8 @@ final class MirrorPauseCommand implements Callable<Integer> {
         Links links = new Links(options.node());
         String link = links.name(name);
         links.update(link, new JsonObject().put("paused", true));
-        console.note("The link " + link
-                + " is paused. Resume it before retention at the source deletes records that are not mirrored yet.");
+        console.note("Paused link " + link
+                + ". Resume it before retention at the source deletes records that are not yet mirrored.");
         return ExitCode.OK;
     }
 }

@@ -16,8 +16,9 @@ import picocli.CommandLine.Option;
 @Command(
         name = "promote",
         description = {
-            "Make copies of topics writable here, once they have everything: nothing is lost.",
-            "Stop the producers and consumers of the other cluster first. Nothing comes from there any more afterwards."
+            "Make mirror topics writable without data loss. Waits until they have caught up and the"
+                    + " verification passes.",
+            "Stop the producers and consumers of the source cluster first. Promoted topics are no longer" + " mirrored."
         })
 final class MirrorPromoteCommand implements Callable<Integer> {
     private final Console console;
@@ -34,7 +35,7 @@ final class MirrorPromoteCommand implements Callable<Integer> {
 
     @Option(
             names = {"-y", "--yes"},
-            description = "Accepted as by the other mirror commands. This one never prompts.")
+            description = "Accepted for consistency with the other mirror commands. This command never prompts.")
     @SuppressWarnings("UnusedVariable")
     private boolean yes;
 
@@ -54,9 +55,10 @@ final class MirrorPromoteCommand implements Callable<Integer> {
                 .finish(links.name(copies.link()), topics, cutOver, checks.skipped());
         if (promoted.isEmpty()) {
             throw CommandFailure.failed(
-                    "None of these topics is copied from elsewhere. 'millrace mirror describe' shows all.");
+                    "None of these topics is a mirror topic of the link. Run 'millrace mirror describe' to list"
+                            + " its topics.");
         }
-        console.note("Writable here now: " + Wording.names(promoted) + ".");
+        console.note("Now writable: " + Wording.names(promoted) + ".");
         return ExitCode.OK;
     }
 }

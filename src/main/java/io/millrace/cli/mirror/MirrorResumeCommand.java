@@ -11,14 +11,11 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** Resumes a paused link. */
-@Command(name = "resume", description = "Continue mirroring where a paused link stopped.")
+@Command(name = "resume", description = "Resume a paused link from where it stopped.")
 final class MirrorResumeCommand implements Callable<Integer> {
     private final Console console;
 
-    @Parameters(
-            arity = "0..1",
-            paramLabel = "link",
-            description = "Name of the link; may be left out where there is one.")
+    @Parameters(arity = "0..1", paramLabel = "link", description = "Link name. Optional if there is only one link.")
     private Optional<String> name = Optional.empty();
 
     @Mixin
@@ -33,7 +30,7 @@ final class MirrorResumeCommand implements Callable<Integer> {
         Links links = new Links(options.node());
         String link = links.name(name);
         links.update(link, new JsonObject().put("paused", false));
-        console.note("The link " + link + " is resumed. 'millrace mirror describe " + link + "' shows its lag.");
+        console.note("Resumed link " + link + ". Run 'millrace mirror describe " + link + "' to see its lag.");
         return ExitCode.OK;
     }
 }

@@ -22,16 +22,18 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "reverse",
         description = {
-            "Make topics of this cluster copies of those at another one that took over from it, after asking. For example:",
+            "After a failover, convert this cluster's topics to mirrors of the cluster that took over."
+                    + " Prompts for confirmation. For example:",
             "mirror reverse west --from kafka.west.example:9092",
-            "What was written here and never reached the other side is cut from the logs, and kept in files beside them.",
-            "Later, 'mirror promote --all' leads everything back, with nothing lost."
+            "Records that were never mirrored to the new source are truncated from the logs, and saved in"
+                    + " files next to them.",
+            "Later, run 'mirror promote --all' to fail back without data loss."
         })
 final class MirrorReverseCommand implements Callable<Integer> {
     private final Console console;
     private final Clock clock;
 
-    @Parameters(paramLabel = "link", description = "A name for the way to the other cluster.")
+    @Parameters(paramLabel = "link", description = "Name for the new link.")
     private String name = "";
 
     @Mixin
@@ -39,7 +41,7 @@ final class MirrorReverseCommand implements Callable<Integer> {
 
     @Option(
             names = {"-y", "--yes"},
-            description = "Do not ask.")
+            description = "Skip the confirmation prompt.")
     private boolean yes;
 
     @Mixin
@@ -59,19 +61,21 @@ final class MirrorReverseCommand implements Callable<Integer> {
         JsonObject link = source.link(name).put("existing", true);
         SourcePlan found = SourcePlan.of(links.plan(link));
         List<String> plan = new ArrayList<>();
-        plan.add("Topics of this cluster become copies and cannot be written here any more.");
+        plan.add("Topics on this cluster will become read-only mirror topics.");
         plan.addAll(found.lines(link));
         if (found.isEmpty()) {
             plan.forEach(console::note);
-            throw CommandFailure.failed("Nothing was changed: no topic can follow the other side.");
+            throw CommandFailure.failed("No topic can be mirrored from the new source. Nothing was changed.");
         }
         plan.add(found.cut());
-        plan.add("Topic configs, group configs and committed offsets are replaced with those of the other side.");
+        plan.add("Topic configs, group configs and committed offsets will be replaced with those of the new"
+                + " source.");
         Set<Check> skipped = checks.skipped();
         Confirmation.require(console, plan, yes);
         links.create(link);
         new MigrationTable(console, clock, links, name).awaitVerified(skipped);
-        console.note("They follow the other side now; 'millrace mirror describe " + name + "' shows how far they are.");
+        console.note(
+                "The topics now mirror the new source. Run 'millrace mirror describe " + name + "' to see their lag.");
         return ExitCode.OK;
     }
 }

@@ -23,16 +23,14 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "update",
         description = {
-            "Change the address, credentials, filters or throttle of a link. What is not given stays. For example:",
+            "Change the address, credentials, filters or throttle of a link. Options that you omit are"
+                    + " unchanged. For example:",
             "mirror update west --throttle 20MB"
         })
 final class MirrorUpdateCommand implements Callable<Integer> {
     private final Console console;
 
-    @Parameters(
-            arity = "0..1",
-            paramLabel = "link",
-            description = "Name of the link; may be left out where there is one.")
+    @Parameters(arity = "0..1", paramLabel = "link", description = "Link name. Optional if there is only one link.")
     private Optional<String> name = Optional.empty();
 
     @Option(
@@ -51,37 +49,41 @@ final class MirrorUpdateCommand implements Callable<Integer> {
             names = "--topics",
             paramLabel = "name",
             split = ",",
-            description = "Replaces the topics to mirror; * stands for any characters.")
+            description = "Replace the list of topics to mirror. * matches any characters.")
     private List<String> topics = new ArrayList<>();
 
     @Option(
-            names = "--without-topics",
+            names = {"--exclude-topics", "--without-topics"},
             paramLabel = "name",
             split = ",",
-            description = "Replaces the topics to leave out; '' for none.")
+            description = "Replace the list of topics to exclude. Use '' to clear it.")
     private List<String> withoutTopics = new ArrayList<>();
 
-    @Option(names = "--groups", paramLabel = "name", split = ",", description = "Replaces the groups to mirror.")
+    @Option(names = "--groups", paramLabel = "name", split = ",", description = "Replace the list of groups to mirror.")
     private List<String> groups = new ArrayList<>();
 
     @Option(
-            names = "--without-groups",
+            names = {"--exclude-groups", "--without-groups"},
             paramLabel = "name",
             split = ",",
-            description = "Replaces the groups to leave out; '' for none.")
+            description = "Replace the list of groups to exclude. Use '' to clear it.")
     private List<String> withoutGroups = new ArrayList<>();
 
-    @Option(names = "--with-rules", description = "Start mirroring ACLs.")
+    @Option(
+            names = {"--with-acls", "--with-rules"},
+            description = "Start mirroring ACLs.")
     private boolean withAcls;
 
-    @Option(names = "--without-rules", description = "Stop mirroring ACLs. The ones that exist here stay.")
+    @Option(
+            names = {"--without-acls", "--without-rules"},
+            description = "Stop mirroring ACLs. Existing ACLs are kept.")
     private boolean withoutAcls;
 
     @Option(
             names = "--throttle",
             paramLabel = "rate",
             converter = ByteCount.class,
-            description = "Bytes per second for the whole link, such as 20MB; 0 removes the throttle.")
+            description = "Maximum bytes per second for the whole link, such as 20MB. 0 removes the throttle.")
     private Optional<Long> throttle = Optional.empty();
 
     @Mixin
@@ -102,7 +104,7 @@ final class MirrorUpdateCommand implements Callable<Integer> {
 
     private JsonObject changes() {
         if (withAcls && withoutAcls) {
-            throw CommandFailure.usage("--with-rules and --without-rules exclude each other.");
+            throw CommandFailure.usage("--with-acls and --without-acls are mutually exclusive.");
         }
         JsonObject changes = new JsonObject();
         JsonObject source = new JsonObject();
@@ -128,8 +130,7 @@ final class MirrorUpdateCommand implements Callable<Integer> {
         }
         throttle.ifPresent(rate -> changes.put("max_bytes_per_second", rate));
         if (changes.isEmpty()) {
-            throw CommandFailure.usage(
-                    "Give at least one setting to change. 'millrace mirror update --help' lists them.");
+            throw CommandFailure.usage("Specify at least one option to change. See 'millrace mirror update --help'.");
         }
         return changes;
     }

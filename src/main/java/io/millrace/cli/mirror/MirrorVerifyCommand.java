@@ -20,24 +20,21 @@ import picocli.CommandLine.Parameters;
         name = "verify",
         description = {
             "Compare this cluster with the source: topics, partitions, end offsets, checksums of the last records, configs, committed offsets and ACLs.",
-            "For promoted topics, look for records that only the source has.",
+            "For promoted topics, check for records that exist only at the source.",
             "Exits with 1 if anything differs or could not be compared."
         })
 final class MirrorVerifyCommand implements Callable<Integer> {
     private final Console console;
     private final Clock clock;
 
-    @Parameters(
-            arity = "0..1",
-            paramLabel = "link",
-            description = "Name of the link; may be left out where there is one.")
+    @Parameters(arity = "0..1", paramLabel = "link", description = "Link name. Optional if there is only one link.")
     private Optional<String> name = Optional.empty();
 
     @Option(
             names = "--topics",
             paramLabel = "name",
             split = ",",
-            description = "Topics to compare; * stands for any characters. Default: all.")
+            description = "Topics to compare. * matches any characters. Default: all.")
     private List<String> topics = new ArrayList<>();
 
     @Option(
@@ -74,7 +71,7 @@ final class MirrorVerifyCommand implements Callable<Integer> {
                             : "The clusters differ. These are warnings, which do not block a cut-over.");
         }
         if (result.partitions() == 0) {
-            throw CommandFailure.failed("Nothing was compared: the link has no such topics.");
+            throw CommandFailure.failed("Nothing was compared, because the link has no matching topics.");
         }
         console.say(result.summary());
         return ExitCode.OK;

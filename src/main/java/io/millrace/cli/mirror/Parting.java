@@ -5,15 +5,12 @@ import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.mirror.compare.WayBackGroup;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.Config;
-import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.ListOffsetsResult.ListOffsetsResultInfo;
 import org.apache.kafka.clients.admin.OffsetSpec;
@@ -22,8 +19,6 @@ import org.apache.kafka.clients.consumer.LogTruncationException;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.config.ConfigResource;
-import org.apache.kafka.common.errors.AuthorizationException;
 
 /**
  * Finds where the logs of two clusters part: what is behind that here is missing there.
@@ -105,10 +100,10 @@ record Parting(
     /** What is behind the start of one cannot be read before it ends, and that can take for ever. */
     private static void refuseOpenTransaction(TopicPartition partition, ListOffsetsResultInfo settled, long end) {
         if (settled.offset() < end) {
-            throw CommandFailure.failed("A transaction is open in " + partition + " at the other cluster, from offset "
-                    + settled.offset()
-                    + " on. Stop its producer and wait until it has ended there, at the latest after its timeout, or end it with kafka-transactions.sh abort;"
-                    + " then start this again. Nothing was changed.");
+            throw CommandFailure.failed(
+                    "A transaction is open in " + partition + " at the source, from offset " + settled.offset()
+                            + ". Stop its producer and wait until the transaction ends or times out, or abort it with"
+                            + " 'kafka-transactions.sh abort'. Then run the command again. Nothing was changed.");
         }
     }
 
@@ -118,28 +113,11 @@ record Parting(
         try (KafkaConsumer<byte[], byte[]> ours = readersHere.get();
                 KafkaConsumer<byte[], byte[]> others = readersThere.get()) {
             Optional<Long> first = new Intruders(ours, others).first(partition, sent, theirs);
-            if (first.isPresent() && !isCompacted(partition.topic())) {
-                throw CommandFailure.failed(
-                        partition
-                                + " was written to at the other cluster since the cut-over, from offset "
-                                + first.get()
-                                + " on, so it cannot go on there where it is here. Nothing was changed; leave it out with --without-topics.");
+            if (first.isPresent() && !BackTopics.isCompacted(there, partition.topic())) {
+                throw CommandFailure.failed("Another producer wrote to " + partition
+                        + " at the source after the cut-over, starting at offset " + first.get()
+                        + ", so the logs have diverged. Exclude the topic with --exclude-topics. Nothing was changed.");
             }
-        }
-    }
-
-    /** Then some of what went back may be gone here, and still be there. */
-    private boolean isCompacted(String topic) throws ExecutionException, InterruptedException {
-        ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
-        try {
-            Config config = there.describeConfigs(List.of(resource)).all().get().get(resource);
-            ConfigEntry policy = config == null ? null : config.get("cleanup.policy");
-            return policy != null && String.valueOf(policy.value()).contains("compact");
-        } catch (ExecutionException refused) {
-            if (refused.getCause() instanceof AuthorizationException) {
-                return false;
-            }
-            throw refused;
         }
     }
 }

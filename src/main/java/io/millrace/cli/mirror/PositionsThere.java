@@ -50,9 +50,9 @@ record PositionsThere(Admin there, OffsetsThere offsets) {
                 Throwable cause = Objects.requireNonNullElse(refused.getCause(), refused);
                 own.add(Difference.different(
                         Check.OFFSETS,
-                        "The committed offsets of group " + group.getKey() + " were not written back: "
+                        "The committed offsets of group " + group.getKey() + " were not replicated back: "
                                 + (cause instanceof UnknownMemberIdException
-                                        ? "it has members at the other cluster."
+                                        ? "the group has members at the source."
                                         : Quoted.ended(cause.getMessage()))));
             }
         }

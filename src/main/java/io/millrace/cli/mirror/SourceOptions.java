@@ -20,51 +20,60 @@ final class SourceOptions {
     @Option(
             names = "--from",
             paramLabel = "host:port",
-            description = "Broker of the other cluster, as the nodes of this one reach it; several with commas."
-                    + " Default: bootstrap.servers of --source-config.")
+            description = "Comma-separated bootstrap servers of the source cluster. They must be reachable from the"
+                    + " brokers of this cluster. Default: bootstrap.servers in --source-config.")
     private Optional<String> from = Optional.empty();
 
     @Option(
             names = "--source-config",
             paramLabel = "file",
-            description = "Properties file of a Kafka client with the login and the TLS settings for the other cluster."
-                    + " Files that it names must be on each node of this one.")
+            description = "Properties file with the Kafka client configuration for the source cluster, such as TLS and"
+                    + " SASL settings. Files that it refers to must exist on every broker of this cluster.")
     private Optional<Path> config = Optional.empty();
 
     @Option(
             names = "--topics",
             paramLabel = "name",
             split = ",",
-            description = "Topics to copy; * stands for any characters. Default: all, also those made later.")
+            description = "Topics to mirror. * matches any characters. Default: all, including topics that are created"
+                    + " later.")
     private List<String> topics = new ArrayList<>();
 
-    @Option(names = "--without-topics", paramLabel = "name", split = ",", description = "Topics to leave out.")
+    @Option(
+            names = {"--exclude-topics", "--without-topics"},
+            paramLabel = "name",
+            split = ",",
+            description = "Topics to exclude.")
     private List<String> withoutTopics = new ArrayList<>();
 
     @Option(
             names = "--groups",
             paramLabel = "name",
             split = ",",
-            description = "Groups whose positions come along. Default: all.")
+            description = "Groups whose committed offsets are mirrored. Default: all.")
     private List<String> groups = new ArrayList<>();
 
-    @Option(names = "--without-groups", paramLabel = "name", split = ",", description = "Groups to leave out.")
+    @Option(
+            names = {"--exclude-groups", "--without-groups"},
+            paramLabel = "name",
+            split = ",",
+            description = "Groups to exclude.")
     private List<String> withoutGroups = new ArrayList<>();
 
     @Option(
-            names = "--with-rules",
-            description =
-                    "Mirror ACLs until the cut-over: create those of the source, and delete those that are revoked there.")
+            names = {"--with-acls", "--with-rules"},
+            description = "Mirror ACLs until the cut-over. ACLs that are revoked at the source are also revoked on this"
+                    + " cluster.")
     private boolean rules;
 
-    @Option(names = "--with-quotas", description = "Take over the quotas of clients once.")
+    @Option(names = "--with-quotas", description = "Copy client quotas once.")
     private boolean quotas;
 
     @Option(
             names = "--throttle",
             paramLabel = "rate",
             converter = ByteCount.class,
-            description = "Bytes per second for the whole link, such as 20MB. Default: no limit.")
+            description = "Maximum bytes per second for the whole link, such as 20MB. Default: no limit.")
     private Optional<Long> throttle = Optional.empty();
 
     boolean isGiven() {
@@ -77,7 +86,7 @@ final class SourceOptions {
                 new LinkedHashMap<>(config.map(ClientOptions::load).orElse(Map.of()));
         from.ifPresent(servers -> source.put(SERVERS, servers));
         if (!source.containsKey(SERVERS)) {
-            throw CommandFailure.usage("Say where the other cluster is: --from host:port.");
+            throw CommandFailure.usage("Specify the source cluster with --from host:port.");
         }
         JsonObject link = new JsonObject()
                 .put("name", name)

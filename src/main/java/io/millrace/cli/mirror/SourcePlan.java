@@ -17,7 +17,8 @@ final class SourcePlan {
 
     /** A Kafka leaves out what its user may not see, and says nothing of it. */
     static final String UNSEEN_GROUPS =
-            "If the other cluster has groups, the user for it lacks the right to see them: DESCRIBE and READ on groups.";
+            "If the source has groups, the link's user is not authorized to see them. It needs DESCRIBE"
+                    + " and READ on the groups.";
 
     private static final int MAX_DROPPED_CONFIGS = 50;
 
@@ -68,12 +69,12 @@ final class SourcePlan {
                 .toList();
         long records = losing.stream().mapToLong(topic -> topic.getLong("cut")).sum();
         return losing.isEmpty()
-                ? "Nothing is cut here: the other side has all records of these topics."
-                : "Cut here: " + Wording.count(records, "record") + " that the other side has not: "
+                ? "No records will be truncated, because the new source has all records of these topics."
+                : Wording.count(records, "record") + " will be truncated, because the new source does not have them: "
                         + Wording.names(losing.stream()
-                                .map(topic -> topic.getLong("cut") + " of " + topic.getString("topic"))
+                                .map(topic -> topic.getLong("cut") + " in " + topic.getString("topic"))
                                 .toList())
-                        + ". They are kept in files named unmirrored-OFFSET.log beside the logs.";
+                        + ". They are saved next to the logs as unmirrored-OFFSET.log.";
     }
 
     /**
@@ -86,9 +87,9 @@ final class SourcePlan {
         List<String> lines = new ArrayList<>();
         long partitions =
                 coming.stream().mapToLong(topic -> topic.getLong("partitions")).sum();
-        lines.add("From " + source.getString("bootstrap.servers") + " come " + Wording.count(coming.size(), "topic")
-                + " with " + Wording.count(partitions, "partition") + size(link.getLong("max_bytes_per_second", 0L))
-                + ":");
+        lines.add("Mirroring from " + source.getString("bootstrap.servers") + " will include "
+                + Wording.count(coming.size(), "topic") + " with " + Wording.count(partitions, "partition")
+                + size(link.getLong("max_bytes_per_second", 0L)) + ":");
         coming.stream()
                 .sorted(Comparator.comparingLong((JsonObject topic) -> bytes(topic))
                         .reversed())
@@ -100,25 +101,25 @@ final class SourcePlan {
             lines.add("  and " + (coming.size() - 20) + " more");
         }
         List<String> moving = named("classic", "consumer", "share", "streams");
-        lines.add("Positions come along of " + Wording.count(moving.size(), "group")
+        lines.add("Committed offsets will be mirrored for " + Wording.count(moving.size(), "group")
                 + (moving.isEmpty() ? ". " + UNSEEN_GROUPS : ": " + Wording.names(moving)));
         List<String> others = groups.stream()
                 .map(group -> group.getString("group"))
                 .filter(group -> !moving.contains(group))
                 .toList();
         if (!others.isEmpty()) {
-            lines.add("Positions do not come along of " + Wording.count(others.size(), "group")
-                    + " of a kind that this version does not know: " + Wording.names(others));
+            lines.add("Committed offsets will not be mirrored for " + Wording.count(others.size(), "group")
+                    + " of a type that this version does not support: " + Wording.names(others));
         }
         if (link.getBoolean("rules", false)) {
-            lines.add(Wording.count(answer.getLong("rules"), "access rule")
-                    + " come along, and hold where access control is on.");
+            lines.add(Wording.count(answer.getLong("rules"), "ACL")
+                    + " will be mirrored. ACLs are enforced only if access control is enabled.");
         }
         if (link.getBoolean("quotas", false)) {
-            lines.add("Quotas come along of " + Wording.count(answer.getLong("quotas"), "client") + ".");
+            lines.add("Quotas will be copied for " + Wording.count(answer.getLong("quotas"), "client") + ".");
         }
         if (!texts("configured_groups").isEmpty()) {
-            lines.add("Group configs are mirrored for: " + Wording.names(texts("configured_groups")));
+            lines.add("Group configs will be mirrored for: " + Wording.names(texts("configured_groups")));
         }
         List<String> dropped = texts("dropped_configs");
         dropped.stream().limit(MAX_DROPPED_CONFIGS).forEach(lines::add);
@@ -128,15 +129,14 @@ final class SourcePlan {
         }
         List<String> users = texts("users");
         if (!users.isEmpty() || source.getString("security.protocol", "").startsWith("SASL")) {
-            lines.add(
-                    "Users do not come along: no Kafka gives away what it knows of their passwords. Make them here before they log in"
-                            + (users.isEmpty() ? "." : ": " + Wording.names(users)));
+            lines.add("Users will not be mirrored, because Kafka does not expose their credentials. Create them on"
+                    + " this cluster before they connect" + (users.isEmpty() ? "." : ": " + Wording.names(users)));
         }
-        staying.forEach(
-                topic -> lines.add("Does not come: " + topic.getString("topic") + ": " + topic.getString("trouble")));
+        staying.forEach(topic -> lines.add(
+                "Topic " + topic.getString("topic") + " will not be mirrored: " + topic.getString("trouble")));
         absent(link.getJsonArray("topics", new JsonArray()))
-                .forEach(topic ->
-                        lines.add("The other cluster has no topic " + topic + ". It comes once there is one."));
+                .forEach(topic -> lines.add(
+                        "Topic " + topic + " does not exist at the source. It will be mirrored if it is created."));
         return lines;
     }
 
@@ -164,8 +164,9 @@ final class SourcePlan {
         }
         boolean throttled = throttle > 0 && throttle < BYTES_PER_SECOND;
         long seconds = Math.max(1, Math.round(bytes() / (throttled ? (double) throttle : BYTES_PER_SECOND)));
-        return " and " + Wording.bytes((double) bytes()) + ", which takes " + Spans.of(seconds) + " at "
-                + (throttled ? Wording.bytes((double) throttle) : "50 MB") + "/s";
+        boolean partial = coming.stream().anyMatch(topic -> topic.getLong("bytes") == null);
+        return " and " + (partial ? "at least " : "") + Wording.bytes((double) bytes()) + " (about " + Spans.of(seconds)
+                + " at " + (throttled ? Wording.bytes((double) throttle) : "50 MB") + "/s)";
     }
 
     private List<String> texts(String field) {

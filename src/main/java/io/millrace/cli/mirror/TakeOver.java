@@ -32,9 +32,10 @@ final class TakeOver {
         if (groups != null) {
             console.note(
                     groups == 0
-                            ? "Warning: no group was seen at the other cluster, so consumers begin where their own settings say. "
-                                    + SourcePlan.UNSEEN_GROUPS
-                            : Wording.count(groups, "group") + " of the other cluster go on here where they were.");
+                            ? "Warning: no groups were found at the source, so consumers will start according to"
+                                    + " auto.offset.reset. " + SourcePlan.UNSEEN_GROUPS
+                            : "Checked the committed offsets of " + Wording.count(groups, "group")
+                                    + " in the promoted topics.");
         }
     }
 
@@ -55,15 +56,14 @@ final class TakeOver {
             }
         }
         if (!done.getBoolean("verified")) {
-            console.note("The source got records during the cut-over, or did not respond. Checking it again.");
+            console.note("The source received records during the cut-over, or did not respond. Checking it again.");
         }
-        Verification after =
-                Verification.run(links, clock, link, topics, Set.copyOf(Check.skippable()), Verification.SETTLE);
+        Verification after = Verification.leftBehind(links, clock, link, topics);
         if (after.blocks()) {
             after.require(
                     console,
-                    "The topics are writable here, but the source may have records that they lack."
-                            + " 'millrace mirror verify " + link + "' checks again.");
+                    "The topics are writable, but the source may have records that were not mirrored. Run"
+                            + " 'millrace mirror verify " + link + "' to check again.");
         }
         after.lines().forEach(console::note);
         return promoted;
@@ -83,9 +83,10 @@ final class TakeOver {
                 said = why;
             }
             if (clock.monotonicMs() > giveUpMs) {
-                throw CommandFailure.failed("Nothing was changed: after " + Spans.of(timeout.toSeconds())
-                        + " that was still so. Remove the cause and try again, or accept a difference with --skip-checks."
-                        + " 'millrace mirror failover' would take over without the missing records.");
+                throw CommandFailure.failed("The cut-over timed out after " + Spans.of(timeout.toSeconds())
+                        + ". Nothing was changed. Fix the cause and try again, or accept a difference with"
+                        + " --skip-checks. To make the topics writable without the missing records, use 'millrace"
+                        + " mirror failover'.");
             }
             Thread.sleep(LOOK_MS);
         }

@@ -6,12 +6,15 @@ import io.millrace.cli.terminal.Wording;
 import io.millrace.common.Clock;
 import io.millrace.mirror.compare.Difference;
 import io.millrace.mirror.compare.Difference.Check;
+import io.millrace.mirror.compare.Difference.Severity;
+import io.millrace.mirror.compare.Report;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -24,6 +27,17 @@ record Verification(int partitions, List<Difference> differences, int omitted, S
     static final Duration SETTLE = Duration.ofSeconds(12);
 
     private static final long RETRY_MS = 1_000;
+
+    /** The result of a comparison that ran in this process, ordered and limited like the report of a broker. */
+    static Verification of(int partitions, List<Difference> all, Set<Check> skipped) {
+        Report report = Report.of(
+                partitions,
+                0,
+                all.stream()
+                        .filter(difference -> !skipped.contains(difference.check()))
+                        .toList());
+        return new Verification(report.partitions(), report.differences(), report.omitted(), skipped);
+    }
 
     static Verification parse(JsonObject report, Set<Check> skipped) {
         return new Verification(
@@ -48,10 +62,35 @@ record Verification(int partitions, List<Difference> differences, int omitted, S
     static Verification run(
             Links links, Clock clock, String link, List<String> topics, Set<Check> skipped, Duration timeout)
             throws InterruptedException {
+        return retry(links, clock, link, topics, skipped, timeout, Verification::blocks);
+    }
+
+    /** Looks for records that only the source has in promoted topics. They will never arrive, so only an unknown result is retried. */
+    static Verification leftBehind(Links links, Clock clock, String link, List<String> topics)
+            throws InterruptedException {
+        return retry(
+                links,
+                clock,
+                link,
+                topics,
+                Set.copyOf(Check.skippable()),
+                SETTLE,
+                result -> result.has(Severity.UNKNOWN));
+    }
+
+    private static Verification retry(
+            Links links,
+            Clock clock,
+            String link,
+            List<String> topics,
+            Set<Check> skipped,
+            Duration timeout,
+            Predicate<Verification> again)
+            throws InterruptedException {
         long deadlineMs = clock.monotonicMs() + timeout.toMillis();
         while (true) {
             Verification result = parse(links.verify(link, scope(topics, skipped)), skipped);
-            if (!result.blocks() || clock.monotonicMs() >= deadlineMs) {
+            if (!again.test(result) || clock.monotonicMs() >= deadlineMs) {
                 return result;
             }
             Thread.sleep(RETRY_MS);
@@ -60,6 +99,10 @@ record Verification(int partitions, List<Difference> differences, int omitted, S
 
     boolean blocks() {
         return differences.stream().anyMatch(Difference::blocks);
+    }
+
+    boolean has(Severity severity) {
+        return differences.stream().anyMatch(difference -> difference.severity() == severity);
     }
 
     /** The differences, one on each line. */

@@ -208,6 +208,11 @@ final class WayBack implements AutoCloseable {
         return OffsetsThere.sharedEnd(offsets.marks(partition));
     }
 
+    /** The offset at the other cluster at which a group resumes that has committed this offset here. */
+    long translate(TopicPartition partition, long offset) {
+        return offsets.of(partition, offset);
+    }
+
     /** The next offset to write back. */
     long position(TopicPartition partition) {
         return reader.position(partition, PATIENCE);

@@ -123,7 +123,7 @@ public final class MirrorResource {
         String name = request.pathParameter("link");
         MirrorLink link = cluster.image().mirrors().links().get(name);
         if (link == null) {
-            throw new RequestRefused(ProblemCode.LINK_NOT_FOUND, "There is no link '" + name + "' to another cluster.");
+            throw new RequestRefused(ProblemCode.LINK_NOT_FOUND, "Link '" + name + "' does not exist.");
         }
         return link;
     }
@@ -184,7 +184,8 @@ public final class MirrorResource {
     private static void requireAddress(MirrorLink link) {
         if (link.address().isBlank()) {
             throw new RequestRefused(
-                    ProblemCode.UNPROCESSABLE, "The source needs bootstrap.servers, such as kafka.example:9092.");
+                    ProblemCode.UNPROCESSABLE,
+                    "The source configuration must include bootstrap.servers, such as kafka.example:9092.");
         }
     }
 
@@ -193,7 +194,9 @@ public final class MirrorResource {
                 .compose(shared -> {
                     NodeReports.requireClean(
                             shared,
-                            "Nothing was changed, because the records before the failover could not be confirmed as equal. Leave out a topic whose records differ, or save its records and delete it here:");
+                            "Nothing was changed, because the records before the failover could not be verified as"
+                                    + " identical. Exclude each topic whose records differ, or back it up and delete it from this"
+                                    + " cluster:");
                     return reports.run(REWIND_GROUPS, request);
                 })
                 .map(rewound -> {

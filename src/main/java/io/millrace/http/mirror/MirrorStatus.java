@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** How far mirrors are, as each node knows it of the partitions that it leads, and what that comes to. Thread-safe because its parts are. */
@@ -136,9 +137,24 @@ final class MirrorStatus {
                 .put("own", own)
                 .put("records_behind", records)
                 .put("ms_behind", behindMs)
-                .put("lag_known", lagKnown)
+                .put("lag_known", lagKnown && !lacksTopics(troubles, states.keySet()))
+                .put(
+                        "stalled_partitions",
+                        found.values().stream()
+                                .flatMap(List::stream)
+                                .filter(partition -> partition.getString("trouble") != null)
+                                .count())
                 .put("troubles", troubles);
         return whole ? json.put("topics", topics) : json;
+    }
+
+    /** Whether an error keeps topics from being created here. Their records are missing from the lag of the link. */
+    private static boolean lacksTopics(JsonArray troubles, Set<String> linked) {
+        return troubles.stream()
+                .map(JsonObject.class::cast)
+                .filter(trouble -> trouble.getString("kind").equals("sync"))
+                .map(trouble -> trouble.getString("topic"))
+                .anyMatch(topic -> topic.isEmpty() ? linked.isEmpty() : !linked.contains(topic));
     }
 
     /** Without the client settings of the source, which can contain passwords. */

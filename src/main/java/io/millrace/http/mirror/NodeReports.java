@@ -5,10 +5,10 @@ import io.millrace.http.ApiRequest;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRefused;
 import io.millrace.http.cluster.EveryNode;
-import io.millrace.mirror.MirrorVerifier.Report;
 import io.millrace.mirror.SourceTrouble;
 import io.millrace.mirror.compare.Difference;
 import io.millrace.mirror.compare.Difference.Check;
+import io.millrace.mirror.compare.Report;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -44,7 +44,8 @@ final class NodeReports {
                     ? all
                     : all.plus(Difference.unknown(
                             Check.RECORDS,
-                            "Nodes %s did not report in time. They may be down, or run a version that cannot verify mirrors."
+                            ("Brokers %s did not respond in time. They may be down, or run a version that cannot verify"
+                                            + " mirrors.")
                                     .formatted(responses.unanswered())));
         });
     }

@@ -10,10 +10,12 @@ import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
 import io.millrace.http.RequestRefused;
 import io.millrace.mirror.MirrorService;
-import io.millrace.mirror.MirrorVerifier.Report;
 import io.millrace.mirror.SourceComparisons.Comparison;
+import io.millrace.mirror.SourceTrouble;
 import io.millrace.mirror.VerifyScope;
+import io.millrace.mirror.compare.Difference;
 import io.millrace.mirror.compare.Difference.Check;
+import io.millrace.mirror.compare.Report;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -22,6 +24,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 
 /** Verifies a link, and promotes its topics once the verification passes. Thread-safe because its parts are. */
@@ -33,6 +37,12 @@ final class Promotion {
     private static final int MAX_NAMED = 5;
 
     private static final long MAX_QUIET_MS = 86_400_000;
+
+    /** A failover waits this long for a first response of the source. */
+    private static final long PROBE_MS = 3_000;
+
+    /** A failover waits this long for the verification of a source that responds. */
+    private static final long FAILOVER_VERIFY_MS = 8_000;
 
     private final MirrorService mirrors;
     private final NodeReports nodes;
@@ -68,11 +78,10 @@ final class Promotion {
         body.end();
         return mirrors.verifier()
                 .verify(link, scope, () -> nodes.run(VERIFY, request))
-                .map(report -> ApiReply.json(NodeReports.json(report)
-                        .put("verified", report.differences().isEmpty())));
+                .map(report -> ApiReply.json(NodeReports.json(report).put("verified", report.isVerified())));
     }
 
-    /** The body {@code {"topics": ["orders"], "now": true}}. With {@code now} it is a failover, which does not contact the source. */
+    /** The body {@code {"topics": ["orders"], "now": true}}. With {@code now} it is a failover, which no result of the verification prevents. */
     Future<ApiReply> promote(MirrorLink link, ApiRequest request) {
         JsonFields body = request.json();
         VerifyScope scope = scope(body, true);
@@ -80,11 +89,13 @@ final class Promotion {
         body.end();
         if (request.querySwitch("dry_run")) {
             return compare(link.name(), scope)
-                    .map(found -> ApiReply.json(new JsonObject().put("missing", byTopic(found.missing()))));
+                    .map(found -> ApiReply.json(new JsonObject()
+                            .put("missing", byTopic(found.missing()))
+                            .put("unknown", new JsonArray(found.uncompared()))));
         }
         if (now) {
-            return mirrors.promote(link.name(), scope.topics()::takes)
-                    .map(outcome -> ApiReply.json(reply(Problems.valueOf(outcome), Map.of())));
+            return failover(
+                    link.name(), new VerifyScope(scope.topics(), scope.skipped(), false, Optional.empty()), request);
         }
         if (link.options().paused()) {
             throw new RequestRefused(
@@ -93,6 +104,33 @@ final class Promotion {
                             .formatted(link.name(), link.name()));
         }
         return cutOver(link.name(), scope, request);
+    }
+
+    /**
+     * Verifies first, because configs, committed offsets and ACLs are not compared after a promotion. The response is never {@code verified}:
+     * the source's producers were not checked, so only a later verification shows which records were left behind.
+     */
+    private Future<ApiReply> failover(String link, VerifyScope scope, ApiRequest request) {
+        Future<Void> probe = mirrors.comparisons().probe(link).timeout(PROBE_MS, TimeUnit.MILLISECONDS);
+        return probe.compose(reachable -> mirrors.verifier()
+                        .verify(link, scope, () -> nodes.run(VERIFY, request))
+                        .timeout(FAILOVER_VERIFY_MS, TimeUnit.MILLISECONDS))
+                .otherwise(failure -> notCompared(failure, probe.succeeded()))
+                .compose(report -> mirrors.promote(link, scope.topics()::takes)
+                        .map(outcome -> ApiReply.json(reply(Problems.valueOf(outcome), Map.of())
+                                .put("verified", false)
+                                .put("source_reachable", probe.succeeded())
+                                .put("verification", NodeReports.json(report)))));
+    }
+
+    private static Report notCompared(Throwable failure, boolean reachable) {
+        String timeout = reachable
+                ? "The verification did not finish within %d s.".formatted(FAILOVER_VERIFY_MS / 1_000)
+                : "The source did not respond within %d s.".formatted(PROBE_MS / 1_000);
+        return Report.EMPTY.plus(Difference.unknown(
+                Check.RECORDS,
+                "Nothing could be compared. "
+                        + (failure instanceof TimeoutException ? timeout : SourceTrouble.messageOf(failure))));
     }
 
     /** The end offsets of the source must be the same before and after the verification. */
@@ -140,14 +178,17 @@ final class Promotion {
         if (!comparison.remade().isEmpty()) {
             throw new RequestRefused(
                     ProblemCode.ILLEGAL_STATE,
-                    "Deleted at the other cluster and made anew: %s. What is here are records of the old ones: delete them here to have the new ones copied, or promote with what there is now."
+                    ("These topics were deleted and recreated at the source: %s. The mirror topics contain the"
+                                    + " records of the old topics. Delete them to mirror the new topics, or fail over to keep the"
+                                    + " old records.")
                             .formatted(String.join(", ", comparison.remade())));
         }
         JsonObject missing = byTopic(comparison.missing());
         if (!missing.isEmpty()) {
             throw new RequestRefused(
                     ProblemCode.ILLEGAL_STATE,
-                    "%d records are not here yet, of %s: wait until they are, or promote with what there is now."
+                    ("%d records are not mirrored yet, in %s. Wait for the mirror to catch up, or fail over"
+                                    + " without them.")
                             .formatted(
                                     comparison.missing().values().stream()
                                             .mapToLong(Long::longValue)
@@ -162,7 +203,8 @@ final class Promotion {
         if (!topics.isEmpty()) {
             throw new RequestRefused(
                     ProblemCode.ILLEGAL_STATE,
-                    "Producers still write to the other cluster, to %s: stop them first, or promote with what there is now."
+                    ("Producers are still writing to %s at the source. Stop them first, or fail over without their"
+                                    + " new records.")
                             .formatted(String.join(", ", topics.fieldNames())));
         }
     }

@@ -153,10 +153,10 @@ final class SourceAdmin {
                 socket.connect(address, Math.max(1_000, CONNECT_MS / addresses.size()));
                 return;
             } catch (IOException nobody) {
-                log.debug("Nobody answers at {}", address, nobody);
+                log.debug("Failed to connect to {}", address, nobody);
             }
         }
-        throw new TimeoutException("none of " + addresses + " takes connections");
+        throw new TimeoutException("failed to connect to any of " + addresses);
     }
 
     boolean isClosed() {
@@ -173,7 +173,7 @@ final class SourceAdmin {
                                 return null;
                             },
                             false)
-                    .onFailure(failed -> log.warn("A client of {} could not be closed", link.address(), failed));
+                    .onFailure(failed -> log.warn("Failed to close the admin client for {}", link.address(), failed));
         }
     }
 

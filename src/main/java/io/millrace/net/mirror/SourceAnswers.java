@@ -90,10 +90,9 @@ final class SourceAnswers {
         int sizeBytes = whole.records().remaining();
         if (sizeBytes == 0 && sent.hasRemaining()) {
             mirror.partition()
-                    .stalls("The source at " + link.address() + " sent "
-                            + sent.remaining() + " bytes of "
-                            + mirror.partition().topicPartition() + " from offset " + point.fetchOffset()
-                            + " on that hold no whole batch of records.");
+                    .stalls("The source at " + link.address() + " returned " + sent.remaining() + " bytes for "
+                            + mirror.partition().topicPartition() + " at offset " + point.fetchOffset()
+                            + " that contain no complete record batch.");
             mirror.restUntil(time.milliseconds() + TROUBLE_REST_MS);
             return 0;
         }
@@ -153,7 +152,9 @@ final class SourceAnswers {
                 .stalls(
                         end < point.fetchOffset()
                                 ? lost(mirror, end, point)
-                                : "%s has a leader epoch %d here that the source at %s does not know: it has other records there. Nothing is cut here; promote the topic to go on with what it has."
+                                : ("%s has leader epoch %d here, which is unknown to the source at %s, so the logs have"
+                                                + " diverged. The local log is not truncated. Promote the topic to continue with its current"
+                                                + " records.")
                                         .formatted(
                                                 mirror.partition().topicPartition(),
                                                 point.lastFetchedEpoch(),
@@ -162,7 +163,8 @@ final class SourceAnswers {
     }
 
     private String lost(FollowedMirror mirror, long end, FetchPoint point) {
-        return "%s ends at offset %d at the source at %s and at %d here: the source has lost records. Nothing is cut here; promote the topic to go on with what it has."
+        return ("%s ends at offset %d at the source at %s and at %d here, so the source has lost records. The"
+                        + " local log is not truncated. Promote the topic to continue with its current records.")
                 .formatted(mirror.partition().topicPartition(), end, link.address(), point.fetchOffset());
     }
 
@@ -176,7 +178,8 @@ final class SourceAnswers {
                             if (outcome instanceof Outcome.Refused<Boolean> refused) {
                                 mirror.partition()
                                         .stalls(
-                                                "What the source at %s sent of %s from offset %d on was not taken, and is asked for again: %s"
+                                                ("Failed to append the records that the source at %s returned for %s at offset %d. They will"
+                                                                + " be fetched again: %s")
                                                         .formatted(
                                                                 link.address(),
                                                                 mirror.partition()

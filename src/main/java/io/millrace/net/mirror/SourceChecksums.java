@@ -45,7 +45,7 @@ final class SourceChecksums {
             Map<String, Object> client, Map<io.millrace.common.TopicPartition, OffsetRange> wanted) {
         var read = read(client, wanted, IsolationLevel.READ_COMMITTED, 1);
         if (read.size() < wanted.size()) {
-            throw new TimeoutException("committed records could not be read");
+            throw new TimeoutException("timed out reading committed records");
         }
         Map<io.millrace.common.TopicPartition, Long> first = new HashMap<>();
         read.forEach((partition, records) ->

@@ -27,14 +27,15 @@ final class SourceErrors {
     static String sentence(Errors error, String address, String topic) {
         return switch (error) {
             case TOPIC_AUTHORIZATION_FAILED ->
-                "The source at %s does not let this cluster read %s: its user there needs READ and DESCRIBE on the topic."
+                "The source at %s denied access to %s. The link's user needs READ and DESCRIBE on the topic."
                         .formatted(address, topic);
             case UNKNOWN_TOPIC_OR_PARTITION, UNKNOWN_TOPIC_ID, INCONSISTENT_TOPIC_ID ->
-                "%s is not at the source at %s any more, or was made anew there. Promote it here to keep what it has."
+                "%s was deleted or recreated at the source at %s. Promote the mirror topic to keep its records."
                         .formatted(topic, address);
             case KAFKA_STORAGE_ERROR ->
-                "The source at %s cannot read %s from its disk: see the log of its broker.".formatted(address, topic);
-            default -> "The source at %s refuses to give %s: %s".formatted(address, topic, error.message());
+                "The source at %s has a storage error for %s. Check the log of the source broker."
+                        .formatted(address, topic);
+            default -> "The source at %s returned an error for %s: %s".formatted(address, topic, error.message());
         };
     }
 
@@ -63,13 +64,12 @@ final class SourceErrors {
         Throwable cause = cause(thrown);
         if (cause instanceof ClusterAuthorizationException && !right.isEmpty()) {
             return new SourceTrouble(
-                    "The source at %s does not allow it: the user of the link needs %s there."
-                            .formatted(address, right),
-                    thrown);
+                    "The source at %s denied the request. The link's user needs %s.".formatted(address, right), thrown);
         }
         if (cause instanceof TimeoutException && answered) {
             return new SourceTrouble(
-                    "The source at %s does not answer any more: it is away, or one of its brokers is, and no other has taken its place yet."
+                    ("The source at %s stopped responding. Either the cluster is down, or one of its brokers is"
+                                    + " down and no other broker has taken over yet.")
                             .formatted(address),
                     thrown);
         }
@@ -78,33 +78,38 @@ final class SourceErrors {
 
     static String sentence(String address, Throwable cause) {
         if (cause instanceof SslAuthenticationException) {
-            return "No connection over TLS to the source at %s: %s The link's ssl.truststore.* settings say whom to trust."
+            return "TLS handshake with the source at %s failed: %s Check the link's ssl.truststore.* settings."
                     .formatted(address, Quoted.ended(cause.getMessage()));
         }
         if (cause instanceof AuthenticationException) {
-            return "The source at %s refuses the login: %s Name and password are in the link's sasl.jaas.config."
+            return ("Authentication with the source at %s failed: %s Check the credentials in the link's"
+                            + " sasl.jaas.config.")
                     .formatted(address, Quoted.ended(cause.getMessage()));
         }
         if (cause instanceof AuthorizationException) {
-            return "The source at %s does not allow it: %s".formatted(address, Quoted.ended(cause.getMessage()));
+            return "The source at %s denied the request: %s".formatted(address, Quoted.ended(cause.getMessage()));
         }
         if (cause instanceof SecurityDisabledException) {
-            return "The source at %s has no access control, and so no access rules: leave them out.".formatted(address);
-        }
-        if (cause instanceof UnsupportedVersionException) {
-            return "The source at %s is too old: %s".formatted(address, Quoted.ended(cause.getMessage()));
-        }
-        if (String.valueOf(cause.getMessage()).contains(UNREADABLE_LOGIN)) {
-            return "The link's sasl.jaas.config cannot be read. It has the form: org.apache.kafka.common.security.scram.ScramLoginModule"
-                    + " required username=\"ann\" password=\"…\"; with a backslash before each quote and backslash in the password.";
-        }
-        if (cause instanceof ConfigException) {
-            return "The settings of the link cannot be used: " + Quoted.ended(cause.getMessage());
-        }
-        if (cause instanceof TimeoutException || cause instanceof DisconnectException) {
-            return "The source at %s does not answer as a Kafka broker. Is it running, can this node reach it, and does its port want TLS or a login?"
+            return "The source at %s has no authorizer, so it has no ACLs. Disable ACL mirroring for this link."
                     .formatted(address);
         }
-        return "The source at %s could not be asked: %s".formatted(address, Quoted.ended(cause.getMessage()));
+        if (cause instanceof UnsupportedVersionException) {
+            return "The source at %s runs an unsupported version: %s"
+                    .formatted(address, Quoted.ended(cause.getMessage()));
+        }
+        if (String.valueOf(cause.getMessage()).contains(UNREADABLE_LOGIN)) {
+            return "The link's sasl.jaas.config cannot be parsed. Expected:"
+                    + " org.apache.kafka.common.security.scram.ScramLoginModule required username=\"ann\""
+                    + " password=\"…\"; Escape each quote and backslash in the password with a backslash.";
+        }
+        if (cause instanceof ConfigException) {
+            return "Invalid link configuration: " + Quoted.ended(cause.getMessage());
+        }
+        if (cause instanceof TimeoutException || cause instanceof DisconnectException) {
+            return ("No Kafka broker responded at %s. Check that the source is running and reachable from this"
+                            + " broker, and whether its listener requires TLS or SASL.")
+                    .formatted(address);
+        }
+        return "A request to the source at %s failed: %s".formatted(address, Quoted.ended(cause.getMessage()));
     }
 }

@@ -226,7 +226,7 @@ final class SourceGroups {
         }
         Throwable cause = SourceErrors.cause(result.cause());
         if (cause instanceof GroupAuthorizationException) {
-            all.failed().put(group, "The user of the link needs %s on the group at the source.".formatted(permission));
+            all.failed().put(group, "The link's user needs %s on the group at the source.".formatted(permission));
         } else if (!(cause instanceof GroupIdNotFoundException)) {
             all.failed().put(group, SourceErrors.sentence(address, cause));
         }

@@ -106,8 +106,8 @@ final class SourceLeaders {
                     onUnreachable.accept(SourceErrors.sentence(link.address(), refused));
                 } else if (turn >= known.size()) {
                     onUnreachable.accept("No broker of the source at " + link.address()
-                            + " can be reached from this node, the last tried was " + node.host() + ":" + node.port()
-                            + ".");
+                            + " is reachable from this broker. The last address tried was " + node.host() + ":"
+                            + node.port() + ".");
                 }
                 turn++;
                 askedMs = nowMs;
@@ -174,8 +174,8 @@ final class SourceLeaders {
                     if (partition.leaderId() < 0) {
                         mirror.lostLeader();
                         mirror.partition()
-                                .stalls(mirror.partition().topicPartition() + " has no leader at the source at "
-                                        + link.address() + " now.");
+                                .stalls(mirror.partition().topicPartition()
+                                        + " currently has no leader at the source at " + link.address() + ".");
                         wanted = true;
                     } else if (partition.leaderEpoch() >= mirror.sourceEpoch()) {
                         mirror.ledBy(partition.leaderId(), partition.leaderEpoch());

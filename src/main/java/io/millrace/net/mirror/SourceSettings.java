@@ -71,7 +71,7 @@ record SourceSettings(MirrorLink link, Optional<Path> directory) {
         } catch (NoSuchFileException none) {
             return Map.of();
         } catch (IOException | IllegalArgumentException unreadable) {
-            throw new ConfigException(file + " cannot be read as properties on this node: " + unreadable);
+            throw new ConfigException("Failed to read the properties file " + file + " on this broker: " + unreadable);
         }
         Map<String, Object> settings = new HashMap<>();
         found.forEach((name, value) -> settings.put(name.toString(), value));

@@ -140,7 +140,7 @@ final class SourceStream implements Runnable {
                 onUnreachable(SourceErrors.trouble(link.address(), unusable).sentence());
                 pause();
             } catch (RuntimeException broken) {
-                log.error("The link {} begins anew after an internal error", link.name(), broken);
+                log.error("Restarting link {} after an internal error", link.name(), broken);
                 pause();
             } finally {
                 client = null;
@@ -264,7 +264,7 @@ final class SourceStream implements Runnable {
                 AuthenticationException refused = network.authenticationException(lane.node());
                 onUnreachable(
                         refused == null
-                                ? "Broker %d of the source at %s cannot be reached at %s:%d from this node."
+                                ? "Broker %d of the source at %s is unreachable from this broker at %s:%d."
                                         .formatted(
                                                 broker,
                                                 link.address(),

@@ -61,7 +61,7 @@ class LeftBehindTest {
             awaitAlert(both);
             both.verify("").fails("orders-0 has up to 1 records at the source");
             run(both.west, "mirror back -y --finish --quiet-period 0s --to " + both.east.bootstrap())
-                    .fails("aborted here and committed at the other cluster");
+                    .fails("aborted here and committed at the source");
         }
     }
 
@@ -104,7 +104,7 @@ class LeftBehindTest {
             both.verify("").fails("orders-0 has up to 1 records at the source");
             run(both.west, finish).fails("Another producer wrote to orders-0");
             send(both.east, 0, "stray");
-            run(both.west, finish).fails("from offset 8 on");
+            run(both.west, finish).fails("starting at offset 8");
         }
     }
 
@@ -123,7 +123,10 @@ class LeftBehindTest {
             both.east.http().produceNumbers("refunds", 0, 1);
 
             run(both.west, "mirror back -y --finish --quiet-period 0s --to " + both.east.bootstrap())
-                    .fails("orders-1 exists only at the other cluster", "warning (topics): refunds has records");
+                    .fails(
+                            "orders has 1 partitions here and 2 at the source",
+                            "orders-1 exists only at the source",
+                            "warning (topics): refunds has records");
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.millrace.cli.mirror;
 
 import static io.millrace.cli.mirror.TwoClusters.WITH_AUTHORIZER;
+import static io.millrace.cli.mirror.TwoClusters.allow;
 import static io.millrace.cli.mirror.TwoClusters.commit;
 import static io.millrace.cli.mirror.TwoClusters.committed;
 import static io.millrace.cli.mirror.TwoClusters.config;
@@ -27,13 +28,8 @@ import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclBindingFilter;
-import org.apache.kafka.common.acl.AclOperation;
-import org.apache.kafka.common.acl.AclPermissionType;
-import org.apache.kafka.common.resource.PatternType;
-import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,12 +42,6 @@ class MigrationVerificationTest {
         this.dir = dir;
     }
 
-    private static AclBinding allow(ResourceType type, String name, String user) {
-        return new AclBinding(
-                new ResourcePattern(type, name, PatternType.LITERAL),
-                new AccessControlEntry("User:" + user, "*", AclOperation.READ, AclPermissionType.ALLOW));
-    }
-
     @Test
     void reportsEachDifferenceOfAPausedLinkAndNoneAfterItResumes() throws Exception {
         try (TwoClusters both = new TwoClusters(dir, WITH_AUTHORIZER)) {
@@ -62,7 +52,7 @@ class MigrationVerificationTest {
             configure(both.eastAdmin, GROUP, "billing", "consumer.session.timeout.ms", "50000");
             configure(both.eastAdmin, TOPIC, "orders", "leader.replication.throttled.replicas", "0:1");
             both.migrate("--with-rules --throttle 5MB")
-                    .succeeds("leader.replication.throttled.replicas=0:1", "Group configs are mirrored for: billing");
+                    .succeeds("leader.replication.throttled.replicas=0:1", "mirrored for: billing");
             assertThat(config(both.westAdmin, GROUP, "billing", "consumer.session.timeout.ms"))
                     .isEqualTo("50000");
             run(both.west, "mirror pause").succeeds();
@@ -91,10 +81,9 @@ class MigrationVerificationTest {
             assertThat(both.west.http().get("/metrics").body())
                     .contains("millrace_mirror_seconds_behind{")
                     .doesNotContain("millrace_mirror_records_behind{");
-            assertThat(run(both.west, "migrate").fails("missing: unknown").output())
-                    .doesNotContain("100 %");
+            assertThat(run(both.west, "migrate").fails("lag: unknown").output()).doesNotContain("100 %");
             run(both.west, "migrate --cut-over").fails("is paused");
-            run(both.west, "mirror update --throttle 0 --without-topics orders").fails("excludes orders");
+            run(both.west, "mirror update --throttle 0 --exclude-topics orders").fails("excludes orders");
             run(both.west, "mirror update --throttle 0").succeeds("It is paused.");
             run(both.west, "mirror resume").succeeds();
             run(both.west, "mirror verify --wait 2m").succeeds("Verified 3 partitions: no differences.");
@@ -154,8 +143,8 @@ class MigrationVerificationTest {
             assertThat(committed(both.westAdmin, "early")).isEqualTo(9);
             assertThat(committed(both.westAdmin, "reset")).isEqualTo(1);
             assertThat(run(both.west, "mirror describe").output())
-                    .contains("group secret are not mirrored")
-                    .doesNotContain("would lose nothing");
+                    .contains("group secret are not mirrored", "would lose their progress")
+                    .doesNotContain("would also lose their most recent");
             run(both.west, "migrate --cut-over --wait 0s --quiet-period 0s").fails("group secret");
             run(both.west, "mirror update --without-groups secret").succeeds();
             both.cutOver().succeeds("Its consumers have moved here");
@@ -267,7 +256,7 @@ class MigrationVerificationTest {
             configure(both.westAdmin, TOPIC, "orders", "retention.ms", "86400000");
 
             run(both.east, "mirror reverse west -y --from " + both.west.bootstrap())
-                    .succeeds("Cut here: 4 records", "no differences");
+                    .succeeds("4 records will be truncated", "no differences");
 
             assertThat(CommittedReader.read(both.east.bootstrap(), "orders", 2))
                     .hasSize(13)
@@ -298,8 +287,8 @@ class MigrationVerificationTest {
             both.west.http().produceNumbers("refunds", 0, 1);
             String back = "mirror back -y --finish --quiet-period 0s --to " + both.east.bootstrap();
 
-            run(both.west, back).fails("3 records went back", "refunds did not come from the other cluster");
-            run(both.west, back + " --without-topics refunds").succeeds("no differences", "Applications can go on");
+            run(both.west, back).fails("Replicated 3 records", "different (topics): refunds");
+            run(both.west, back + " --without-topics refunds").succeeds("no differences", "Applications can resume");
 
             assertThat(CommittedReader.read(both.east.bootstrap(), "orders", 2))
                     .hasSize(13)

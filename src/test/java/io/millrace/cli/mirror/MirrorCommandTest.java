@@ -50,12 +50,12 @@ class MirrorCommandTest {
             assertThat(console.err()).contains("orders, 2 partitions");
             assertThat(failure).contains("Nothing was changed");
             assertThat(run(here, "", "delete", "west")).isEqualTo(ExitCode.FAILED);
-            assertThat(failure).contains("There is no link 'west'");
+            assertThat(failure).contains("'west' does not exist");
 
             assertThat(run(here, "yes\n", "create", "west", "--from", source.bootstrap(), "--topics", "none"))
                     .isEqualTo(ExitCode.OK);
             assertThat(run(here, "no\n", "delete", "west")).isEqualTo(ExitCode.FAILED);
-            assertThat(console.err()).contains("the login of " + source.bootstrap());
+            assertThat(console.err()).contains("credentials of " + source.bootstrap());
             assertThat(run(here, "", "delete", "west", "--yes")).isEqualTo(ExitCode.OK);
             assertThat(run(here, "", "create", "east", "-y", "--from", source.bootstrap()))
                     .isEqualTo(ExitCode.OK);

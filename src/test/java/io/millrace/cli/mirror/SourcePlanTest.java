@@ -19,8 +19,10 @@ class SourcePlanTest {
                 .put("topics", JsonArray.of("orders", "state", "ordres", "pay*"));
 
         assertThat(SourcePlan.of(found).lines(link))
-                .filteredOn(line -> line.contains("has no topic"))
-                .containsExactly("The other cluster has no topic ordres. It comes once there is one.");
+                .filteredOn(line -> line.contains("does not exist"))
+                .singleElement()
+                .asString()
+                .contains("ordres");
     }
 
     @Test
@@ -37,10 +39,19 @@ class SourcePlanTest {
                 .put("quotas", true);
 
         assertThat(SourcePlan.of(found).lines(link))
-                .contains(
-                        "3 access rules come along, and hold where access control is on.",
-                        "Quotas come along of 1 client.")
-                .anyMatch(line -> line.startsWith("Users do not come along") && line.endsWith("ann, bob"));
+                .anyMatch(line -> line.startsWith("3 ACLs"))
+                .anyMatch(line -> line.startsWith("Quotas") && line.contains("1 client"))
+                .anyMatch(line -> line.startsWith("Users will not be mirrored") && line.endsWith("ann, bob"));
+    }
+
+    @Test
+    void showsTheSizeAsALowerBoundIfThatOfATopicIsUnknown() {
+        JsonObject found = new JsonObject()
+                .put("topics", JsonArray.of(topic("orders").put("bytes", 2_000), topic("refunds")))
+                .put("groups", new JsonArray());
+        JsonObject link = new JsonObject().put("source", new JsonObject().put("bootstrap.servers", "kafka:9092"));
+
+        assertThat(SourcePlan.of(found).lines(link).get(0)).contains("at least 2.0 KB");
     }
 
     private static JsonObject topic(String name) {

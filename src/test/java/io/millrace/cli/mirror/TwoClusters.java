@@ -21,7 +21,14 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourceType;
 import picocli.CommandLine;
 
 /** Two clusters of one node each in this process, and the commands that move topics between them. */
@@ -87,15 +94,22 @@ final class TwoClusters implements AutoCloseable {
     /** Migrates east to west, up to the cut-over. */
     Run migrate(String options) {
         return run(west, ("migrate -y --from " + east.bootstrap() + " " + options).strip())
-                .succeeds("Everything is here");
+                .succeeds("have caught up");
     }
 
     Run cutOver() {
-        return run(west, "migrate --cut-over --quiet-period 0s").succeeds("can be written here now");
+        return run(west, "migrate --cut-over --quiet-period 0s").succeeds("now writable");
     }
 
     Run verify(String options) {
         return run(west, ("mirror verify --wait 0s " + options).strip());
+    }
+
+    /** An ACL that lets a user read a resource. With {@link #WITH_AUTHORIZER}, it denies that resource to all other users. */
+    static AclBinding allow(ResourceType type, String name, String user) {
+        return new AclBinding(
+                new ResourcePattern(type, name, PatternType.LITERAL),
+                new AccessControlEntry("User:" + user, "*", AclOperation.READ, AclPermissionType.ALLOW));
     }
 
     static void commit(Admin admin, String group, long offset) throws Exception {

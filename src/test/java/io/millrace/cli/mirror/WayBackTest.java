@@ -234,7 +234,7 @@ class WayBackTest {
 
             assertThatThrownBy(() -> wayBack(old, here))
                     .isInstanceOf(CommandFailure.class)
-                    .hasMessageContaining("orders-0 was written to at the other cluster");
+                    .hasMessageContaining("Another producer wrote to orders-0");
         }
     }
 
@@ -252,7 +252,7 @@ class WayBackTest {
 
             assertThatThrownBy(() -> wayBack(old, here))
                     .isInstanceOf(CommandFailure.class)
-                    .hasMessageContaining("orders-0 was written to at the other cluster");
+                    .hasMessageContaining("Another producer wrote to orders-0");
         }
     }
 
@@ -269,7 +269,7 @@ class WayBackTest {
 
             assertThatThrownBy(() -> wayBack(old, here))
                     .isInstanceOf(CommandFailure.class)
-                    .hasMessageContaining("A transaction is open in orders-0 at the other cluster, from offset 10 on");
+                    .hasMessageContaining("A transaction is open in orders-0 at the source, from offset 10");
         }
     }
 }

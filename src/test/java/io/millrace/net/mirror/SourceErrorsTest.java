@@ -30,7 +30,7 @@ class SourceErrorsTest {
 
         String sentence = SourceErrors.sentence("kafka:9092", complaint);
 
-        assertThat(sentence).contains("sasl.jaas.config cannot be read").doesNotContain("words");
+        assertThat(sentence).contains("sasl.jaas.config cannot be parsed").doesNotContain("words");
     }
 
     @Test
@@ -49,7 +49,7 @@ class SourceErrorsTest {
 
         assertThat(SourceErrors.trouble("kafka:9092", refused, "DESCRIBE on the cluster", true)
                         .sentence())
-                .contains("the user of the link needs DESCRIBE on the cluster")
+                .contains("user needs DESCRIBE on the cluster")
                 .doesNotContain("processor");
     }
 
@@ -58,8 +58,8 @@ class SourceErrorsTest {
         Throwable late = new ExecutionException(new TimeoutException("listGroups"));
 
         assertThat(SourceErrors.trouble("kafka:9092", late, "", false).sentence())
-                .contains("does not answer as a Kafka broker");
+                .contains("No Kafka broker responded");
         assertThat(SourceErrors.trouble("kafka:9092", late, "", true).sentence())
-                .contains("does not answer any more", "one of its brokers");
+                .contains("stopped responding", "one of its brokers");
     }
 }
