@@ -69,8 +69,8 @@ class RestoreIT {
                 assertThat(restore(home, node)).contains("used the bucket");
                 silence(store);
                 assertThat(restore(home, node))
-                        .contains("which were on disks alone: orders.")
-                        .contains("Empty, because nothing of them is in the store: later, passing.")
+                        .contains("not uploaded: orders.")
+                        .contains("no data in remote storage: later, passing.")
                         .contains("Restore complete");
                 node.start();
 
@@ -99,11 +99,11 @@ class RestoreIT {
                 }
                 silence(store);
 
-                assertThat(restore(home, cluster.node(1))).contains("has the nodes [1, 2, 3]");
+                assertThat(restore(home, cluster.node(1))).contains("has brokers [1, 2, 3]");
                 assertThat(restore(home, cluster.node(2))).contains("Restore complete");
                 cluster.start(1, 2, 3); // The third copies everything from the others, and says what they do not have.
 
-                assertThat(cluster.node(3).process().story()).contains("alone-0 had no copy on any other node");
+                assertThat(cluster.node(3).process().story()).contains("alone-0 had no replica on another broker");
 
                 cluster.awaitInSync("stock");
                 cluster.awaitInSync("passing");
