@@ -10,7 +10,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 
-/** Finds the aborted transactions of a range, which readers of committed records leave out. Thread-safe because it changes nothing. */
+/**
+ * Finds the aborted transactions in an offset range, which read_committed consumers skip. Thread-safe because it is
+ * read-only.
+ */
 final class AbortedTransactions {
     private final LogState state;
 
@@ -23,7 +26,7 @@ final class AbortedTransactions {
         return within(fromOffset, Math.min(boundOffset, endOffset(fromOffset, records)));
     }
 
-    /** An offset that the records of a slice, which begins at {@code fromOffset}, do not reach. */
+    /** Returns an exclusive upper bound on the offsets in a slice that starts at {@code fromOffset}. */
     private long endOffset(long fromOffset, RecordSlice records) throws IOException {
         LogSegment segment = state.segments().floor(fromOffset);
         while (segment != null && records instanceof FileSlice slice) {
@@ -34,7 +37,7 @@ final class AbortedTransactions {
             }
             segment = next;
         }
-        return Long.MAX_VALUE; // Of a segment that has been replaced or deleted meanwhile.
+        return Long.MAX_VALUE; // The slice's segment has since been replaced or deleted.
     }
 
     /** As {@link PartitionLog#abortedTransactions(long, long)}. */

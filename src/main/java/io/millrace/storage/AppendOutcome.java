@@ -2,26 +2,29 @@ package io.millrace.storage;
 
 import io.millrace.common.Refusal;
 
-/** What came of an append to a log. Immutable. */
+/** The result of an append to a log. Immutable. */
 public sealed interface AppendOutcome {
     /**
-     * The batches are in the log and readable up to {@code end} once the high watermark passes.
+     * The batches were appended. They become readable up to {@code end} once the high watermark reaches it.
      *
      * @param baseOffset offset of the first record
-     * @param logAppendTimeMs time stamped by the broker, or -1 where the topic keeps the producer's timestamps
+     * @param logAppendTimeMs the broker's timestamp, or -1 if the topic keeps the producer's timestamps
      * @param end the new log end
      */
     record Appended(long baseOffset, long logAppendTimeMs, long logStartOffset, LogPosition end)
             implements AppendOutcome {}
 
-    /** The producer's last batches already hold this sequence: answer as the first time (idempotence). */
+    /**
+     * The batch duplicates one of the producer's retained batches, so the original result is returned (idempotence).
+     */
     record Duplicate(long baseOffset, long lastOffset, long logAppendTimeMs, long logStartOffset)
             implements AppendOutcome {}
 
     /**
-     * The batch is in the log since long: its producer did not hear so, and has written more than five others since.
+     * The batch is an old duplicate: its producer missed the acknowledgment and has since written more than five other
+     * batches.
      *
-     * @param beforeOffset it ends there or before
+     * @param beforeOffset the original batch ends at or before this offset
      */
     record Forgotten(long beforeOffset, long logStartOffset) implements AppendOutcome {}
 

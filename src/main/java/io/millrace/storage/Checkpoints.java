@@ -3,11 +3,11 @@ package io.millrace.storage;
 import java.io.IOException;
 
 /**
- * The way from a log to the checkpoint files, for the moments at which they must not wait for their timer. Thread-safe because the
- * writers are volatile.
+ * Lets a log write the checkpoint files immediately, when it cannot wait for the periodic checkpoint. Thread-safe
+ * because the writers are volatile.
  */
 public final class Checkpoints {
-    private volatile Writer all = () -> {}; // Who loads the logs writes them all afterwards.
+    private volatile Writer all = () -> {}; // A no-op while logs load; a full checkpoint follows.
     private volatile Writer logStarts = () -> {};
 
     /** Writes checkpoint files of all log directories. */
@@ -15,18 +15,18 @@ public final class Checkpoints {
         void write() throws IOException;
     }
 
-    /** Takes the writers of all checkpoint files, and of those alone that say where the logs start. */
+    /** Sets the writer of all checkpoint files and the writer of only the log start offset checkpoints. */
     public void writers(Writer all, Writer logStarts) {
         this.all = all;
         this.logStarts = logStarts;
     }
 
-    /** Returns once the files say what is so now. */
+    /** Blocks until all checkpoint files are up to date. */
     public void write() throws IOException {
         all.write();
     }
 
-    /** Returns once the files say where the logs start now. */
+    /** Blocks until the current log start offsets are checkpointed. */
     public void writeLogStarts() throws IOException {
         logStarts.write();
     }

@@ -9,10 +9,10 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
- * A sealed segment as compaction reads it. Its bytes do not change; it may be deleted meanwhile, which ends the
- * compaction.
+ * The log cleaner's view of a sealed segment. Its bytes never change, but it may be deleted concurrently, which aborts
+ * the compaction.
  *
- * <p>Immutable; {@link #forEach} is for one worker at a time.
+ * <p>Immutable; only one worker at a time may call {@link #forEach}.
  */
 public final class CleanableSegment {
     private final LogSegment segment;
@@ -23,9 +23,9 @@ public final class CleanableSegment {
         this.endOffset = endOffset;
     }
 
-    /** Takes the batches of a segment in order. */
+    /** Receives the batches of a segment in order. */
     public interface Visitor {
-        /** Looks at one batch, which is valid during the call; false ends the walk. */
+        /** Visits one batch, which is valid only during the call. Returns false to stop the iteration. */
         boolean visit(RecordBatch batch) throws IOException, CorruptRecordException;
     }
 
@@ -33,7 +33,7 @@ public final class CleanableSegment {
         return segment.baseOffset();
     }
 
-    /** Where the next segment begins. */
+    /** Returns the base offset of the next segment. */
     public long endOffset() {
         return endOffset;
     }
@@ -42,12 +42,12 @@ public final class CleanableSegment {
         return segment.records().sizeBytes();
     }
 
-    /** As retention sees it. */
+    /** Returns the largest timestamp, as used by retention. */
     public long largestTimestampMs() throws IOException {
         return segment.largestTimestampMs();
     }
 
-    /** Walks whole batches whose checksum holds. */
+    /** Iterates over complete batches with a valid checksum. */
     public void forEach(Visitor visitor) throws IOException, CorruptRecordException {
         SegmentFile records = segment.records();
         if (!records.retain()) {
@@ -86,7 +86,7 @@ public final class CleanableSegment {
         return segment;
     }
 
-    /** The segment was deleted while compaction was at it; nothing is wrong. */
+    /** The segment was deleted during compaction. This is not an error. */
     public static final class SegmentGone extends IOException {
         private static final long serialVersionUID = 1L;
 

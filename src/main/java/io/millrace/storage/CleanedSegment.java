@@ -12,10 +12,10 @@ import java.nio.file.attribute.FileTime;
 import java.util.List;
 
 /**
- * The output of a compaction, in {@code .cleaned} files that no reader knows, until {@link SegmentSwap#replace} puts it
- * in the place of its sources.
+ * The output of a compaction. It stays in {@code .cleaned} files, invisible to readers, until {@link
+ * SegmentSwap#replace} swaps it in for its source segments.
  *
- * <p>Confined to the worker that cleans; then handed over to the partition's owner.
+ * <p>Confined to the cleaner thread, then handed over to the partition's owner.
  */
 public final class CleanedSegment {
     private final List<CleanableSegment> sources;
@@ -27,7 +27,7 @@ public final class CleanedSegment {
         this.segment = segment;
     }
 
-    /** Adds a batch (position to limit) behind those before it. */
+    /** Appends a batch (position to limit). */
     public void append(ByteBuffer batch) throws IOException {
         SegmentFile records = segment.records();
         int position = records.sizeBytes();
@@ -38,12 +38,12 @@ public final class CleanedSegment {
         records.accept(sizeBytes);
     }
 
-    /** Adds an aborted transaction of which records are left in the sources. */
+    /** Adds an aborted transaction that still has records in the source segments. */
     public void append(AbortedTransaction transaction) throws IOException {
         segment.indexes().transactions().append(transaction);
     }
 
-    /** Puts everything on the disk. */
+    /** Writes and fsyncs all files. */
     public void finish() throws IOException {
         segment.seal();
         Path records = segment.records().path();

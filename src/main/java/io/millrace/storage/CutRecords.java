@@ -16,13 +16,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps sound records that a start cuts off with a batch that the disk has damaged. They may have been acknowledged, and this may be their only
- * replica. Stateless.
+ * Saves the valid records that recovery truncates along with a corrupt batch. They may have been acknowledged, and this
+ * may be their only replica. Stateless.
  */
 final class CutRecords {
     private static final Logger LOG = LoggerFactory.getLogger(CutRecords.class);
 
-    /** How far behind the damage a sound batch is looked for. */
+    /** How far past the corruption to search for a valid batch. */
     private static final int SEARCH_BYTES = 16 << 20;
 
     private static final int PIECE_BYTES = 1 << 16;
@@ -30,10 +30,10 @@ final class CutRecords {
     private CutRecords() {}
 
     /**
-     * Copies the rest of a file, from the first sound batch behind {@code position} on, to a file beside it, if there is such a batch. Where the
-     * disk does not take it, the start goes on.
+     * Copies the rest of a file, from the first valid batch after {@code position}, to a sibling file. Does nothing if
+     * there is no such batch. Startup continues if the copy cannot be written.
      *
-     * @param offset of the damaged batch
+     * @param offset the offset of the corrupt batch
      */
     static void keep(TopicPartition partition, SegmentFile records, int position, long offset) throws IOException {
         ByteBuffer behind = ByteBuffer.allocate(Math.min(SEARCH_BYTES, records.sizeBytes() - position));
@@ -75,6 +75,6 @@ final class CutRecords {
             copy.force(true);
         }
         FileReplacement.force(
-                Objects.requireNonNull(to.getParent())); // Before the records are cut off where they were.
+                Objects.requireNonNull(to.getParent())); // Must be durable before the originals are truncated.
     }
 }

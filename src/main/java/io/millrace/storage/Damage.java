@@ -4,20 +4,20 @@ import java.nio.file.Path;
 import java.util.OptionalLong;
 
 /**
- * Bytes of a log that are not as they were written. Immutable.
+ * Describes corrupt bytes in a log. Immutable.
  *
- * @param file segment they are in
- * @param position where the first damaged batch begins
- * @param offset first offset that cannot be read; the records before it are sound
- * @param behind first offset behind the damaged batch; empty where nobody can tell
+ * @param file the segment file that contains them
+ * @param position the position of the first corrupt batch
+ * @param offset the first unreadable offset; the records before it are valid
+ * @param behind the first offset after the corrupt batch, or empty if unknown
  */
 public record Damage(Path file, int position, long offset, String reason, OptionalLong behind) {
-    /** One whose end is not known. */
+    /** Creates a corruption whose end is unknown. */
     public Damage(Path file, int position, long offset, String reason) {
         this(file, position, offset, reason, OptionalLong.empty());
     }
 
-    /** What can be done where no other replica has the records, as sentences. */
+    /** Returns recovery advice, in full sentences, for when no other replica has the records. */
     public String advice() {
         String goOn = behind.isPresent()
                 ? "at offset " + behind.getAsLong()
@@ -26,7 +26,7 @@ public record Damage(Path file, int position, long offset, String reason, Option
                 + ". Deleting the records before that offset ends the damage, and gives up the sound ones in front of it too.";
     }
 
-    /** What is wrong, as the part of a sentence. */
+    /** Describes the corruption as a sentence fragment. */
     public String sentence() {
         String which = behind.isPresent() ? " to " + (behind.getAsLong() - 1) : " on";
         return "the records from offset " + offset + which + ", at byte " + position + " of " + file + ", are damaged: "

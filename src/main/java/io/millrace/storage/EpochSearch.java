@@ -11,21 +11,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes the list of a log's leader epochs anew from its batches, where there is none. Epochs only rise, so a few looks find where each
- * began, however long the log is. Stateless.
+ * Rebuilds a missing leader epoch cache from the log's batches. Epochs increase monotonically, so a few probes find the
+ * start of each, regardless of the log's size. Stateless.
  */
 final class EpochSearch {
     private static final Logger LOG = LoggerFactory.getLogger(EpochSearch.class);
 
     private EpochSearch() {}
 
-    /** The epoch of a batch, and the offset where the batch begins. */
+    /** The leader epoch and base offset of a batch. */
     private record Found(int epoch, long offset) {
         static final Found NONE = new Found(Integer.MAX_VALUE, Long.MAX_VALUE);
     }
 
     /**
-     * Fills the list.
+     * Populates the cache.
      *
      * @param segments in offset order, up to {@code endOffset}
      */
@@ -50,7 +50,7 @@ final class EpochSearch {
         }
     }
 
-    /** The first batch of a later epoch. */
+    /** Finds the first batch of a later epoch. */
     private static Found next(LogSegment segment, Found known, long end) throws IOException {
         long low = known.offset();
         long high = end - 1;
@@ -68,7 +68,7 @@ final class EpochSearch {
         return at(segment, high);
     }
 
-    /** The batch that holds an offset, or the next one where compaction has left a gap. */
+    /** Finds the batch that contains an offset, or the next batch if compaction has left a gap. */
     private static Found at(LogSegment segment, long offset) throws IOException {
         int sizeBytes = segment.records().sizeBytes();
         long place = segment.find(offset, sizeBytes);

@@ -1,15 +1,15 @@
 package io.millrace.storage;
 
 /**
- * What is known about one log's bytes and names on the disk.
+ * Tracks what is known about the durability of one log's data and directory entries.
  *
- * <p>Thread-safe because each field is a single volatile flag: tickets of a log set them on their own threads, and the
- * worst a race does is to force once more than needed.
+ * <p>Thread-safe because each field is a single volatile flag. Flush tickets set them on their own threads, and a race
+ * causes at worst one redundant fsync.
  */
 final class FlushHealth {
-    /** A force failed: the system may have dropped the pages it could not write and call the next force a success. */
+    /** An fsync failed. The kernel may have dropped the dirty pages and may report success for the next fsync. */
     private volatile boolean suspect;
-    /** Whether the log's directory is known to its parent on the disk. */
+    /** Whether the entry of the log's directory in its parent has been fsynced. */
     private volatile boolean logNameDurable;
 
     boolean isSuspect() {

@@ -2,7 +2,10 @@ package io.millrace.storage;
 
 import io.millrace.config.TopicConfig;
 
-/** When a log must be flushed by {@code flush.messages} and {@code flush.ms}, whoever waits for it or not. Immutable. */
+/**
+ * Decides when {@code flush.messages} and {@code flush.ms} require a flush, whether or not a request is waiting for
+ * one. Immutable.
+ */
 public record FlushPolicy(long flushMessages, long flushMs) {
     public static FlushPolicy of(TopicConfig config) {
         return new FlushPolicy(config.flushMessages(), config.flushMs());

@@ -3,13 +3,13 @@ package io.millrace.storage;
 import java.io.IOException;
 
 /**
- * One promise to make a log durable up to an offset: taken on the owner's context, forced on any thread, handed back to
- * the owner with {@link PartitionLog#onFlushed}.
+ * A pending flush of a log up to an offset. It is created on the owner's context, fsynced on any thread, and returned
+ * to the owner through {@link PartitionLog#onFlushed}.
  */
 public interface FlushTicket {
-    /** End offset (exclusive) that is on disk once {@link #force} returned. */
+    /** Returns the end offset (exclusive) that is durable once {@link #force} returns. */
     LogPosition end();
 
-    /** Writes everything before {@link #end} to the disk; blocks for the disk. */
+    /** Fsyncs everything before {@link #end}. Blocks on disk I/O. */
     void force() throws IOException;
 }

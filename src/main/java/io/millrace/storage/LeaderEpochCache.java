@@ -18,10 +18,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The leader epochs of a log with the offset where each begins; kept in the file {@code leader-epoch-checkpoint}.
+ * The leader epochs of a log and their start offsets, stored in the {@code leader-epoch-checkpoint} file.
  *
- * <p>Changed by the partition's owner; reads are for any thread, because each change publishes a new immutable array.
- * Epochs and start offsets both rise.
+ * <p>Modified by the partition's owner. Any thread may read, because each change publishes a new immutable array.
+ * Epochs and start offsets both increase.
  */
 public final class LeaderEpochCache {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderEpochCache.class);
@@ -40,7 +40,7 @@ public final class LeaderEpochCache {
         this.entries = entries;
     }
 
-    /** Reads {@code file}, which may be missing; a damaged one is a {@code CheckpointFile.Damaged}. */
+    /** Reads {@code file}, which may be missing. Throws {@code CheckpointFile.Damaged} if it is corrupt. */
     static LeaderEpochCache load(Path file) throws IOException {
         List<String> lines = CheckpointFile.readLines(file);
         Entry[] entries = new Entry[lines.size()];
@@ -65,20 +65,23 @@ public final class LeaderEpochCache {
                 return entry;
             }
         } catch (NumberFormatException notNumbers) {
-            // Reported like numbers that make no sense.
+            // Reported below, like invalid numbers.
         }
         throw new CheckpointFile.Damaged(file + ": '" + line + "' is not a leader epoch and an offset");
     }
 
-    /** No epochs, whatever the file holds; it is replaced at the next change. */
+    /** Creates an empty cache regardless of the file's content. The file is replaced on the next change. */
     static LeaderEpochCache empty(Path file) {
         return new LeaderEpochCache(file, new Entry[0]);
     }
 
-    /** An epoch seen at {@code startOffset}; later knowledge wins over entries it contradicts. Writes when new. */
+    /**
+     * Records that an epoch starts at {@code startOffset}, removing conflicting entries. Writes the file if the entry
+     * is new.
+     */
     void assign(int leaderEpoch, long startOffset) throws IOException {
         if (leaderEpoch < 0) {
-            return; // Of records from before there were epochs.
+            return; // The records predate leader epochs.
         }
         Entry[] now = entries;
         if (now.length > 0
@@ -100,14 +103,14 @@ public final class LeaderEpochCache {
         for (Entry entry : next) {
             lines.add(entry.leaderEpoch + " " + entry.startOffset);
         }
-        // A node that begins to lead thousands of partitions cannot wait for each; a flush does, before anybody relies
-        // on it.
+        // A broker that becomes leader of thousands of partitions cannot fsync each file here. A flush does so before
+        // the entry is relied on.
         CheckpointFile.writeLines(file, lines, FileReplacement.Durability.LATER);
         entries = next;
-        forced = false; // Behind the write, or a force of the old file that goes on beside it would count for this one.
+        forced = false; // Set after the write, or a concurrent fsync of the old file would count for this one.
     }
 
-    /** Waits until the file is on the disk, where it has changed since the last time. Any thread. */
+    /** Fsyncs the file if it has changed since the last fsync. Any thread. */
     void force(FileOpener opener) throws IOException {
         if (!forced) {
             forced = true;
@@ -122,7 +125,7 @@ public final class LeaderEpochCache {
         }
     }
 
-    /** Writes the file again where the disk did not take it. */
+    /** Rewrites the file after a failed fsync. */
     void restore() {
         content.restore(() -> replace(entries));
     }
@@ -145,8 +148,8 @@ public final class LeaderEpochCache {
     }
 
     /**
-     * The epoch that is due where a batch of another one stands; empty where nothing speaks against it. A batch without an epoch,
-     * as older versions of Kafka wrote them, says nothing. Any thread.
+     * Returns the expected epoch if a batch's epoch contradicts this cache, otherwise empty. A batch without an epoch,
+     * as written by older Kafka versions, never contradicts it. Any thread.
      */
     OptionalInt dueInsteadOf(RecordBatch batch) {
         OptionalInt due = epochOf(batch.baseOffset());
@@ -157,10 +160,10 @@ public final class LeaderEpochCache {
     }
 
     /**
-     * End of the largest epoch not above {@code leaderEpoch}. Any thread.
+     * Returns the end offset of the largest epoch at or below {@code leaderEpoch}. Any thread.
      *
-     * @return empty when {@code leaderEpoch} is above all known epochs; for one below all known epochs, itself with the
-     *     offset where the first known begins
+     * @return empty if {@code leaderEpoch} is above all known epochs; if it is below all of them, that epoch with the
+     *     start offset of the first known one
      */
     Optional<EpochEnd> endOffsetFor(int leaderEpoch, long logEndOffset) {
         Entry[] now = entries;
@@ -176,7 +179,7 @@ public final class LeaderEpochCache {
         return Optional.of(new EpochEnd(epoch, now[higher].startOffset));
     }
 
-    /** Forgets epochs that begin at or behind {@code offsetExclusive}. */
+    /** Removes the epochs that start at or after {@code offsetExclusive}. */
     void truncateFromEnd(long offsetExclusive) throws IOException {
         Entry[] now = entries;
         int kept = now.length;
@@ -188,7 +191,7 @@ public final class LeaderEpochCache {
         }
     }
 
-    /** Forgets epochs that end at or before {@code startOffset}; the one that covers it then begins there. */
+    /** Removes the epochs that end at or before {@code startOffset}. The epoch that contains it then starts there. */
     void truncateFromStart(long startOffset) throws IOException {
         Entry[] now = entries;
         int covering = now.length - 1;
@@ -202,7 +205,7 @@ public final class LeaderEpochCache {
         next[0] = new Entry(next[0].leaderEpoch, startOffset);
         try {
             replace(next);
-        } catch (IOException full) { // The file says more than is needed, until it is written again or a start cuts it.
+        } catch (IOException full) { // The file keeps obsolete entries until it is rewritten or truncated at startup.
             LOG.debug("{} still has the epochs of deleted records", file, full);
             entries = next;
         }

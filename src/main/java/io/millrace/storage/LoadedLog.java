@@ -8,9 +8,10 @@ import java.nio.file.Path;
 import java.util.OptionalLong;
 
 /**
- * A log as it was found on disk, repaired where it had to be, all of it durable. Handed over once, to its log.
+ * A log that was loaded from disk, recovered if necessary, and is fully durable. Handed over once, to its {@link
+ * PartitionLog}.
  *
- * @param firstMissing first offset that was in the log and is not there any more; empty as a rule
+ * @param firstMissing the first offset that the log has lost; normally empty
  */
 record LoadedLog(
         TopicPartition topicPartition,

@@ -21,10 +21,11 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Puts batches at the end of a log: checks, stamps, rolls, writes, notes.
+ * Appends batches to a log: validates them, assigns offsets and the leader epoch, rolls, writes, and updates the
+ * in-memory state.
  *
- * <p>Owned by the partition's context. Either all batches of a call become part of the log or none does: the log end
- * moves last, and what a failed call left behind is cleared before the next one writes.
+ * <p>Owned by the partition's context. An append is atomic: the log end advances last, and the remains of a failed
+ * append are cleared before the next one writes.
  */
 final class LogAppender {
     private final LogState state;
@@ -34,14 +35,14 @@ final class LogAppender {
     private final RecordBatchValidator validator = new RecordBatchValidator();
     private final RecordBatch batch = new RecordBatch();
     private RecordBatchValidator.Rules rules;
-    /** Whether indexes, epochs or producers may know batches that did not become part of the log. */
+    /** Whether the indexes, epoch cache or producer state may include batches from a failed append. */
     private boolean aheadOfLog;
 
-    /** What the loop over the batches found; valid until the next append. */
+    /** Results of the pass over the batches; valid until the next append. */
     private long nextOffset;
 
     private long maxTimestampMs;
-    /** Whether the leader's log has gaps where it was compacted. */
+    /** Whether the leader's log has offset gaps from compaction. */
     private boolean skipsOffsets;
 
     LogAppender(LogState state, LogReader reader, LogRoller roller, LogTruncation truncation) {
@@ -116,7 +117,10 @@ final class LogAppender {
                 state.logEnd());
     }
 
-    /** Walks the batches: asks the producers' states, stamps offsets and epoch. Null when all may be appended. */
+    /**
+     * Checks each batch against the producer state and assigns offsets and the epoch. Returns null if all may be
+     * appended.
+     */
     private @Nullable AppendOutcome admit(ByteBuffer bytes, int leaderEpoch, AppendOrigin origin)
             throws CorruptRecordException, IOException {
         nextOffset = state.logEnd().offset();
@@ -144,8 +148,8 @@ final class LogAppender {
     }
 
     /**
-     * A leader that was deposed may have cut its log and filled it again while the old bytes were on their way: then newer records
-     * came in their place, which are no continuation of this log.
+     * A deposed leader may have truncated and refilled its log while a response was being sent. The response then holds
+     * newer records that do not continue this log.
      */
     private @Nullable AppendOutcome follow(int leaderEpoch) {
         if (batch.leaderEpoch() > leaderEpoch) {
@@ -179,7 +183,7 @@ final class LogAppender {
             return new AppendOutcome.Forgotten(forgotten.beforeOffset(), state.logStartOffset());
         }
         if (verdict instanceof ProducerVerdict.RepeatedMarker) {
-            long last = nextOffset - 1; // Wherever it stands: when all of the log is committed, so is the marker.
+            long last = nextOffset - 1; // The marker's offset is unknown, but it is committed once the whole log is.
             return new AppendOutcome.Duplicate(last, last, RecordBatch.NO_TIMESTAMP, state.logStartOffset());
         }
         if (verdict instanceof ProducerVerdict.Refused refused) {

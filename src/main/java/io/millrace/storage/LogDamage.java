@@ -12,11 +12,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What is known of damaged bytes in a log. Whoever reads and meets some has them looked at here, once; the owner cuts the log
- * there when others have what is missing.
+ * Tracks corruption in a log. A reader that encounters corrupt bytes has them verified here, once. The owner truncates
+ * the log at that point if other replicas have the records.
  *
- * <p>Thread-safe because the first damage is one atomic reference. A suspicion counts only when the log was not cut while the
- * bytes were read: a reader that is late sees bytes change then, and nothing is wrong.
+ * <p>Thread-safe because the first corruption is a single atomic reference. A finding counts only if the log was not
+ * truncated during the read, because a slow reader then sees bytes change in a healthy log.
  */
 public final class LogDamage {
     private static final Logger LOG = LoggerFactory.getLogger(LogDamage.class);
@@ -24,7 +24,7 @@ public final class LogDamage {
     private final LogState state;
     private final AtomicReference<@Nullable Found> first = new AtomicReference<>();
 
-    /** Whether somebody could not read a file since the owner looked at them last. */
+    /** Whether a read has failed since the owner last checked the files. */
     private volatile boolean filesInDoubt;
 
     record Found(LogSegment segment, Damage damage) {
@@ -38,12 +38,12 @@ public final class LogDamage {
         this.state = state;
     }
 
-    /** The first bytes of the log that turned out not to be as they were written, until they are cut or deleted. Any thread. */
+    /** Returns the first known corruption in the log, until it is truncated or deleted. Any thread. */
     public Optional<Damage> first() {
         return found().map(Found::damage);
     }
 
-    /** The same with its segment. */
+    /** As {@link #first}, together with its segment. */
     Optional<Found> found() {
         Found found = first.get();
         return found != null && isPresent(found) ? Optional.of(found) : Optional.empty();
@@ -55,10 +55,10 @@ public final class LogDamage {
     }
 
     /**
-     * Looks through a segment that somebody found damage in, from its beginning. May block for a disk; the caller holds a
-     * reference on the records.
+     * Scans a segment with suspected corruption from its start. May block on disk I/O. The caller holds a reference to
+     * the segment file.
      *
-     * @return the first damage of the segment; empty when it is sound after all
+     * @return the first corruption in the segment, or empty if it is intact
      */
     Optional<Damage> confirm(LogSegment segment) throws IOException {
         Optional<Found> known = found();
@@ -80,20 +80,20 @@ public final class LogDamage {
         return Optional.of(damage);
     }
 
-    /** A read has failed: the owner is to look whether the files are there. */
+    /** Records a failed read, so that the owner checks whether the files still exist. */
     void doubtFiles() {
         filesInDoubt = true;
     }
 
-    /** Whether a read has failed since the files were looked for last. */
+    /** Returns whether a read has failed since the files were last checked. */
     public boolean filesAreInDoubt() {
         return filesInDoubt;
     }
 
     /**
-     * Looks whether the records files are there, at least as long as the log counts on; one that is not is damaged as a whole.
-     * Asks the file system for one length a segment and reads nothing; those that were read long ago are read again by whoever
-     * comes next. Owner, who alone renames and cuts the files.
+     * Checks that each segment file exists and has at least the expected length; otherwise the whole segment counts as
+     * corrupt. Queries one file length per segment and reads no data. Segments that were verified long ago are verified
+     * again by their next reader. Called by the owner, which alone renames and truncates the files.
      */
     public void lookForFiles() throws IOException {
         state.failIfClosed();
@@ -106,7 +106,7 @@ public final class LogDamage {
                 if (first().filter(known -> known.offset() <= damage.offset()).isEmpty()) {
                     note(new Found(segment, damage), state.truncations());
                 }
-                return; // What lies behind it goes with it.
+                return; // Later segments are truncated with it.
             }
             if (segment != active) {
                 segment.age(state.nowMs());
@@ -115,9 +115,9 @@ public final class LogDamage {
     }
 
     /**
-     * Begins a look through the log. Any thread.
+     * Starts a scrub of the log. Any thread.
      *
-     * @param all also at what was looked at before, or was written by this process
+     * @param all whether to include bytes that were already verified or were written by this process
      */
     public LogScrub scrub(boolean all) {
         return new LogScrub(state, this, all);
@@ -134,7 +134,7 @@ public final class LogDamage {
         }
     }
 
-    /** The log was cut: what was found behind its new end is no part of it any more. Owner. */
+    /** Discards corruption found beyond the new log end after a truncation. Owner only. */
     void forgetFrom(LogPosition end) {
         first.updateAndGet(found -> found != null && !found.isBefore(end) ? null : found);
     }
@@ -147,7 +147,8 @@ public final class LogDamage {
                 ? known
                 : found);
         if (truncations != state.truncations()) {
-            first.compareAndSet(found, null); // Cut at this very moment; if not here, it will be found again.
+            first.compareAndSet(
+                    found, null); // Raced with a truncation. If the corruption remains, it will be found again.
         }
     }
 }

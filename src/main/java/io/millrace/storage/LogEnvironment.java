@@ -14,13 +14,13 @@ import io.millrace.storage.producer.ProducerStateManager;
 import java.nio.file.Path;
 
 /**
- * What every log of a node shares. Immutable.
+ * The resources shared by all logs of a broker. Immutable.
  *
- * @param files opens and closes record files
+ * @param files opens and closes segment files
  * @param partitionHeap is charged for sealed segments, which the metadata does not count
- * @param deletions takes renamed files for their later removal
- * @param backlog counts what the checkpoints do not say yet
- * @param checkpoints to be written early where they would say too much
+ * @param deletions queues renamed files for delayed deletion
+ * @param backlog counts the flushed bytes that are not checkpointed yet
+ * @param checkpoints writes checkpoints early when they would otherwise be ahead of a log
  */
 public record LogEnvironment(
         Clock clock,
@@ -32,7 +32,7 @@ public record LogEnvironment(
         RecoveryBacklog backlog,
         Checkpoints checkpoints,
         int producerIdExpirationMs) {
-    /** For a node that begins: nothing waits for its deletion or its checkpoint. */
+    /** Creates the environment of a starting broker, with no pending deletions or checkpoints. */
     public static LogEnvironment create(Clock clock, FileOpener opener, int producerIdExpirationMs, HeapBudget heap) {
         return new LogEnvironment(
                 clock,
@@ -46,7 +46,7 @@ public record LogEnvironment(
                 producerIdExpirationMs);
     }
 
-    /** The same with the default heap limits. */
+    /** Creates an environment with the default heap limits. */
     public static LogEnvironment create(Clock clock, FileOpener opener, int producerIdExpirationMs) {
         return create(clock, opener, producerIdExpirationMs, HeapBudget.ofThisJvm());
     }

@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One flush of a log: the records between two positions, and the names, indexes and snapshots that belong to them.
- * Immutable; {@link #force} runs on one thread while the owner goes on appending behind {@link #end}.
+ * One flush of a log: the records between two positions, with their directory entries, indexes and snapshots.
+ * Immutable; {@link #force} runs on one thread while the owner keeps appending after {@link #end}.
  */
 final class LogFlush implements FlushTicket {
     private static final Logger LOG = LoggerFactory.getLogger(LogFlush.class);
@@ -28,7 +28,10 @@ final class LogFlush implements FlushTicket {
     private final LogPosition end;
     private final long truncations;
 
-    /** A flush of {@code dirty}, which hold the bytes from {@code from} to {@code end}; nothing to do when it is empty. */
+    /**
+     * Creates a flush of the {@code dirty} segments, which hold the bytes from {@code from} to {@code end}. The list
+     * may be empty.
+     */
     LogFlush(LogState state, FlushHealth health, List<LogSegment> dirty, LogPosition from, LogPosition end) {
         this.state = state;
         this.health = health;
@@ -43,7 +46,7 @@ final class LogFlush implements FlushTicket {
         return end;
     }
 
-    /** Record bytes that it covers. */
+    /** Returns the number of record bytes that this flush covers. */
     long sizeBytes() {
         long bytes = (long) end.position() - from.position();
         for (int i = 0; i < dirty.size() - 1; i++) {
@@ -52,7 +55,7 @@ final class LogFlush implements FlushTicket {
         return bytes;
     }
 
-    /** Whether this is a flush of the log with that state. */
+    /** Returns whether this flush belongs to the log with the given state. */
     boolean isOf(LogState candidate) {
         return state == candidate;
     }
@@ -64,7 +67,7 @@ final class LogFlush implements FlushTicket {
     @Override
     public void force() throws IOException {
         if (dirty.isEmpty()) {
-            state.epochs().force(state.environment().opener()); // An epoch may have begun behind the last record.
+            state.epochs().force(state.environment().opener()); // An epoch may have started after the last record.
             return;
         }
         boolean again = health.isSuspect();
@@ -101,7 +104,7 @@ final class LogFlush implements FlushTicket {
     private void force(LogSegment segment, boolean again) throws IOException {
         SegmentFile records = segment.records();
         if (!records.retain()) {
-            return; // Deleted meanwhile, with its bytes.
+            return; // The segment was deleted concurrently.
         }
         try {
             if (again) {
@@ -117,7 +120,7 @@ final class LogFlush implements FlushTicket {
         }
     }
 
-    /** What a start after a power cut would otherwise have to rebuild. */
+    /** Fsyncs the files that recovery after a power failure would otherwise have to rebuild. */
     private void forceSealed(LogSegment segment) throws IOException {
         segment.indexes().force(segment.records().opener());
         LogSegment next = state.segments().higher(segment.baseOffset());
@@ -147,7 +150,7 @@ final class LogFlush implements FlushTicket {
         }
     }
 
-    /** Makes the unflushed bytes dirty again, after checking that the system still has what was written. */
+    /** Rewrites the unflushed bytes to dirty their pages again, after checking that they are still intact. */
     private void writeAgain(LogSegment segment) throws IOException {
         SegmentFile records = segment.records();
         int first = segment.baseOffset() == from.segmentBaseOffset() ? from.position() : 0;

@@ -7,17 +7,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes a log's flush tickets and accounts for those that came back.
+ * Creates a log's flush tickets and processes the completed ones.
  *
- * <p>Owned by the partition's context; only the tickets travel. Beside the records it writes, every few MB and without
- * waiting for the disk, index entries and a snapshot of the producers, so that a start after a crash need not read what
- * was flushed.
+ * <p>Owned by the partition's context; only the tickets cross threads. Every few MB it also writes index entries and a
+ * producer snapshot, without an fsync, so that crash recovery need not read flushed data.
  */
 final class LogFlusher {
     private static final Logger LOG = LoggerFactory.getLogger(LogFlusher.class);
     /**
-     * Bytes between two writings of index entries and producers, and the time: each bounds what a recovery reads before its point,
-     * and together how many small files are written while much comes in.
+     * The byte and time intervals between writes of index entries and producer snapshots. Each bounds how much recovery
+     * reads before the recovery point. Together they limit the number of small file writes under heavy load.
      */
     private static final long COMPANION_INTERVAL_BYTES = 2 << 20;
 
@@ -28,7 +27,7 @@ final class LogFlusher {
     private final SpaceAhead space;
     private LogPosition companionsAt;
     private long companionsAtNanos;
-    /** Offset of the last snapshot taken here, which the next one replaces. */
+    /** Offset of the last snapshot taken by this flusher, which the next one replaces. */
     private long snapshotOffset = -1;
 
     private boolean companionsFailed;
@@ -48,7 +47,7 @@ final class LogFlusher {
         return new LogFlush(state, health, dirty, from, end);
     }
 
-    /** Record bytes are written again by the flush itself, because there may be many. */
+    /** Rewrites only the small files. The flush itself rewrites the records, which may be large. */
     private void restoreCompanions(List<LogSegment> dirty) {
         state.epochs().restore();
         for (LogSegment segment : dirty) {
@@ -76,7 +75,7 @@ final class LogFlusher {
     void onFlushed(FlushTicket ticket) {
         LogFlush flush = (LogFlush) ticket;
         if (!flush.isOf(state) || flush.truncations() != state.truncations()) {
-            return; // The log moved or was cut meanwhile; what lies behind the cut is not what was forced.
+            return; // The log was moved or truncated since, so its current bytes are not the ones that were fsynced.
         }
         long flushedBytes = flush.sizeBytes();
         state.environment().backlog().add(flushedBytes);
@@ -127,7 +126,9 @@ final class LogFlusher {
                 && snapshotOffset < end.offset()
                 && floor != null
                 && floor.baseOffset() != snapshotOffset) {
-            state.producers().snapshots().delete(snapshotOffset); // Those at the start of a segment stay with it.
+            state.producers()
+                    .snapshots()
+                    .delete(snapshotOffset); // Snapshots at a segment's base offset are kept with the segment.
         }
         snapshotOffset = end.offset();
     }

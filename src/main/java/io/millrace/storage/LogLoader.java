@@ -29,10 +29,10 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * Opens a partition's directory: settles what was left half done, finds the segments, recovers where the node was not
- * stopped cleanly, and brings indexes, epochs and producers up to the log end.
+ * Loads a partition directory: resolves interrupted operations, finds the segments, recovers after an unclean shutdown,
+ * and brings the indexes, leader epochs and producer state up to the log end.
  *
- * <p>Confined to one worker, one log after the other; its buffer is the only large memory a load takes.
+ * <p>Confined to one worker, which loads logs sequentially. Its buffer is the only large allocation of a load.
  */
 public final class LogLoader {
     private static final Logger LOG = LoggerFactory.getLogger(LogLoader.class);
@@ -45,12 +45,12 @@ public final class LogLoader {
     }
 
     /**
-     * What the log directory's checkpoints say of a log. Immutable.
+     * The checkpointed state of a log. Immutable.
      *
-     * @param recoveryPoint everything before it is on the disk
-     * @param logStartOffset first offset that was readable
-     * @param clean whether the node was stopped cleanly, so that no byte needs checking
-     * @param compacted whether some of it was compacted, whatever the settings are now
+     * @param recoveryPoint everything before this offset is durable
+     * @param logStartOffset the first readable offset
+     * @param clean whether the broker shut down cleanly, so that no data needs validation
+     * @param compacted whether any part of the log was compacted, regardless of the current config
      */
     public record Checkpoints(long recoveryPoint, long logStartOffset, boolean clean, boolean compacted) {}
 
@@ -110,7 +110,7 @@ public final class LogLoader {
         return new PartitionLog(loaded, config, environment);
     }
 
-    /** A log that was never there, in a directory of its own; reads nothing. */
+    /** Creates a new, empty log in its own directory. Reads nothing. */
     public static PartitionLog create(
             LogEnvironment environment,
             TopicPartition topicPartition,
@@ -135,7 +135,7 @@ public final class LogLoader {
         return new PartitionLog(fresh, config, environment);
     }
 
-    /** Remembers it, because a log that is not compacted any more still has the gaps. */
+    /** Persists a positive result, because the gaps remain after compaction is disabled. */
     private static boolean mayHaveGaps(
             Path directory, TopicConfig config, Checkpoints checkpoints, List<LogSegment> segments) throws IOException {
         KnownGaps gaps = new KnownGaps(directory);
@@ -146,8 +146,9 @@ public final class LogLoader {
     }
 
     /**
-     * The first offset that is missing in front of what is checked batch by batch, in a log that is not compacted. One that
-     * begins behind the start that a clean stop wrote down has lost it; after a crash, retention may have moved it since.
+     * Returns the first missing offset before the range that recovery validates, in a log that is not compacted. A log
+     * that begins after the start offset checkpointed by a clean shutdown has lost data. After a crash, retention may
+     * have advanced the start since the checkpoint.
      */
     private OptionalLong hole(Checkpoints checkpoints, List<LogSegment> segments) throws IOException {
         if (segments.isEmpty()) {
@@ -160,10 +161,10 @@ public final class LogLoader {
         return new SegmentChain(environment, window).firstMissing(segments, checked);
     }
 
-    /** Where a log ends, and whether something had to be cut off there. */
+    /** The end offset of a loaded log, and whether it had to be truncated there. */
     private record BroughtUp(long end, boolean damaged) {}
 
-    /** Leaves in {@code segments} what belongs to the log, the last one active. */
+    /** Leaves only the log's valid segments in {@code segments}, with the last one active. */
     private BroughtUp bringUp(
             TopicPartition topicPartition,
             Path directory,
@@ -195,7 +196,7 @@ public final class LogLoader {
                     recovered.nextOffset(),
                     checkpoints.recoveryPoint());
         }
-        // Without flush.before.ack others may have what was acknowledged before it was on this disk.
+        // Without flush.before.ack, other replicas may have acknowledged records that never reached this disk.
         boolean lost = recovered.damaged() || (recovered.torn() && !config.flushBeforeAck());
         return new BroughtUp(recovered.nextOffset(), lost);
     }
@@ -209,7 +210,9 @@ public final class LogLoader {
                 environment, directory, start, config, environment.clock().nowMs()));
     }
 
-    /** When the power went, the file may be damaged, as it is replaced before it is on the disk; the records hold the same. */
+    /**
+     * The file is replaced without an fsync, so a power failure may corrupt it. The batches carry the same information.
+     */
     private static LeaderEpochCache loadEpochs(TopicPartition topicPartition, Path directory, boolean clean)
             throws IOException {
         Path file = directory.resolve(LeaderEpochCache.FILE_NAME);
@@ -226,7 +229,7 @@ public final class LogLoader {
         }
     }
 
-    /** The segments in offset order, none of them opened yet. */
+    /** Returns the segments in offset order, without opening their files. */
     private List<LogSegment> openSegments(Path directory, TopicConfig config) throws IOException {
         List<LogSegment> segments = new ArrayList<>();
         try (Stream<Path> files = Files.list(directory)) {

@@ -19,11 +19,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Answers what consumers that search by time, tools and the console ask of a log. Thread-safe because it changes nothing; may touch
- * the disk.
+ * Serves timestamp lookups for consumers, and log queries for tools and the console. Thread-safe because it is
+ * read-only. May block on disk I/O.
  */
 public final class LogLookup {
-    /** Markers and aborted batches that are passed over in search of an unread record; behind them one is taken for granted. */
+    /**
+     * The most markers and aborted batches to skip when searching for an unread record. Beyond that, one is assumed to
+     * exist.
+     */
     private static final int MAX_PASSED_BATCHES = 10_000;
 
     private final LogState state;
@@ -43,7 +46,7 @@ public final class LogLookup {
         LogPosition end = state.logEnd();
         for (LogSegment segment : state.segments().list()) {
             if (!segment.records().retain()) {
-                continue; // Deleted meanwhile: the log starts behind it.
+                continue; // Deleted concurrently: the log now starts after it.
             }
             try {
                 if (segment.recordedMaxTimestampMs() >= timestampMs) {
@@ -59,7 +62,10 @@ public final class LogLookup {
         return Optional.empty();
     }
 
-    /** The record with the largest timestamp that the files have, be it deleted or not: that is what Kafka tells. */
+    /**
+     * Returns the record with the largest timestamp in the segment files. As in Kafka, this includes records below the
+     * log start offset.
+     */
     public Optional<TimestampOffset> maxTimestamp() throws IOException {
         long max = RecordBatch.NO_TIMESTAMP;
         for (LogSegment segment : state.segments().list()) {
@@ -75,10 +81,10 @@ public final class LogLookup {
     }
 
     /**
-     * What is known of the records that readers of committed data still get from an offset on; empty when there are none, be it that
-     * markers and aborted records are left.
+     * Describes the records that a read_committed consumer would still receive from an offset on. Returns empty if
+     * there are none, even if markers and aborted records remain.
      *
-     * @param boundOffset only what is below it counts
+     * @param boundOffset the exclusive upper bound
      */
     public Optional<UnreadRecords> unreadFrom(long offset, long boundOffset) throws IOException {
         LogPosition end = state.logEnd();
@@ -106,7 +112,7 @@ public final class LogLookup {
         return Optional.empty();
     }
 
-    /** Markers are for nobody, and records of aborted transactions for nobody who waits for the end of transactions. */
+    /** Consumers never see markers, and read_committed consumers never see aborted records. */
     private boolean isForReaders(RecordBatch batch) throws IOException {
         if (batch.isControl() || !batch.isTransactional()) {
             return !batch.isControl();
@@ -126,8 +132,8 @@ public final class LogLookup {
     }
 
     /**
-     * What is beyond the limits if these were the settings. Retention takes it at once where whole segments are, and the rest when their
-     * segment is full.
+     * Estimates how much data would exceed the retention limits under {@code config}. Retention deletes whole segments
+     * immediately, and the rest once their segment has rolled.
      */
     public RecordAmount expiring(TopicConfig config, long highWatermark) throws IOException {
         List<LogSegment> segments = state.segments().list();

@@ -4,7 +4,10 @@ import io.millrace.config.TopicConfig;
 import io.millrace.storage.segment.LogSegment;
 import java.io.IOException;
 
-/** What a log is made of, all over the same files. Immutable; the parts are owned as {@link PartitionLog} is. */
+/**
+ * The components of a log, which all operate on the same files. Immutable; the components have the same owner as the
+ * {@link PartitionLog}.
+ */
 public record LogParts(
         LogState state,
         LogReader reader,
@@ -36,7 +39,7 @@ public record LogParts(
                 new SegmentSwap(state));
     }
 
-    /** Leaves on the disk all that the next start needs to trust the log, and lets the files go. */
+    /** Persists everything that the next startup needs to skip recovery, and closes the files. */
     void close() throws IOException {
         if (state.isClosed()) {
             return;
@@ -46,7 +49,7 @@ public record LogParts(
             ticket.force();
             flusher.onFlushed(ticket);
             LogSegment active = state.segments().active();
-            active.records().trimForGood(); // Before anybody writes down that the lengths can be trusted.
+            active.records().trimForGood(); // Must precede the clean-shutdown marker, which implies valid file lengths.
             active.seal();
             state.takeProducerSnapshot();
         } finally {
@@ -54,7 +57,7 @@ public record LogParts(
         }
     }
 
-    /** Lets the files go as they are; readers that hold a slice keep it. */
+    /** Closes the files without flushing. Slices held by readers stay valid. */
     void abandon() throws IOException {
         state.close();
         flusher.space().release();

@@ -1,7 +1,7 @@
 package io.millrace.storage;
 
 /**
- * An offset and where its batch begins: the segment by its base offset and the byte position in that segment's file.
- * Immutable.
+ * An offset with the physical location of its batch: the segment's base offset and the byte position in the segment
+ * file. Immutable.
  */
 public record LogPosition(long offset, long segmentBaseOffset, int position) {}

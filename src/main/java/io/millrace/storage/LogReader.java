@@ -14,13 +14,13 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds bytes by offset in a log's segments.
+ * Reads a log's segments by offset.
  *
- * <p>Thread-safe because it changes nothing: it sees the published segment array and never passes the bound its caller
- * took from the owner. A segment may be deleted under it; then it looks again.
+ * <p>Thread-safe because it is read-only: it uses the published segment array and never reads past the bound that its
+ * caller obtained from the owner. It retries if a segment is deleted concurrently.
  */
 final class LogReader {
-    /** A segment can only vanish once per delete or compaction; more rounds than this mean something is broken. */
+    /** A segment can disappear only once per deletion or compaction, so more attempts than this indicate a fault. */
     private static final int MAX_ROUNDS = 5;
 
     private static final Outcome<RecordSlice> NOTHING = Outcome.done(RecordSlice.EMPTY);
@@ -74,7 +74,7 @@ final class LogReader {
                         + " to " + state.logEnd().offset() + " (exclusive).");
     }
 
-    /** Null when {@code offset} lies in a segment that is gone. */
+    /** Returns null if the segment that contains {@code offset} has been deleted. */
     private @Nullable Outcome<RecordSlice> slice(long offset, int maxBytes, LogPosition bound, boolean minOneBatch)
             throws IOException {
         return search(
@@ -102,7 +102,7 @@ final class LogReader {
         return Outcome.done(new FileSlice(segment.records(), position, sizeBytes));
     }
 
-    /** Bytes that this process has not written are read before they are given away for the first time. */
+    /** Verifies bytes that this process did not write before serving them for the first time. */
     private Outcome<RecordSlice> takeSound(LogSegment segment, long offset, int position, int sizeBytes, int limit)
             throws IOException {
         SegmentAudit audit = new SegmentAudit(state, segment, limit);
@@ -125,7 +125,7 @@ final class LogReader {
                         + ". Restore the file, or go on behind it; deleting the records before it lets it be removed.");
     }
 
-    /** Where the batch that contains {@code offset} begins; the log end for the log end's offset. */
+    /** Returns the position of the batch that contains {@code offset}, or the log end for the log end offset. */
     Optional<LogPosition> locate(long offset) throws IOException {
         LogPosition end = state.logEnd();
         if (offset == end.offset()) {
@@ -156,7 +156,7 @@ final class LogReader {
         return null;
     }
 
-    /** Null when a segment vanished meanwhile. */
+    /** Returns null if a segment was deleted concurrently. */
     private <T> @Nullable T searchFrom(LogSegment first, long offset, LogPosition bound, Visitor<T> visitor, T nothing)
             throws IOException {
         LogSegment segment = first;
@@ -202,7 +202,7 @@ final class LogReader {
                 && state.hotTail().contains(offset, state.environment().clock().monotonicMs());
     }
 
-    /** What to do with the batch found; {@code place} as {@code RecentBatches} packs it. */
+    /** Receives the batch that was found. {@code place} is packed as in {@code RecentBatches}. */
     private interface Visitor<T> {
         T at(LogSegment segment, long place, int limit) throws IOException;
     }

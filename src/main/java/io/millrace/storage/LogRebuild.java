@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Brings what a log keeps in memory (index entries of the active segment, timestamps, producers) to what its record
- * bytes say. Used where those bytes are trusted: after a clean stop, after a recovery, after a truncation.
+ * Rebuilds a log's in-memory state (the active segment's index entries, timestamps, producer state) from its records.
+ * Used when the records are known to be valid: after a clean shutdown, recovery or truncation.
  *
  * <p>Confined to the loading worker or the partition's owner.
  */
@@ -25,10 +25,10 @@ final class LogRebuild {
     private LogRebuild() {}
 
     /**
-     * Makes {@code segment}, whose bytes are all whole batches, active: keeps its index entries and reads only what lies
-     * behind the last of them.
+     * Activates {@code segment}, which must contain only complete batches. Keeps its index entries and reads only the
+     * data after the last entry.
      *
-     * @return offset behind its last batch, or its base offset when it is empty
+     * @return the offset after its last batch, or its base offset if it is empty
      */
     static long resume(LogSegment segment, ByteBuffer window) throws IOException {
         SegmentFile records = segment.records();
@@ -54,7 +54,7 @@ final class LogRebuild {
     }
 
     static long firstTimestampMs(LogSegment segment, ByteBuffer window) throws IOException {
-        ByteBuffer header = window.slice(0, RecordBatch.HEADER_BYTES); // No more of the window than one header needs.
+        ByteBuffer header = window.slice(0, RecordBatch.HEADER_BYTES); // Limits the window to a single header.
         BatchCursor cursor =
                 new BatchCursor(segment.records(), 0, segment.records().sizeBytes(), header);
         if (!cursor.next()) {
@@ -65,7 +65,7 @@ final class LogRebuild {
     }
 
     /**
-     * Lets the producers take in every batch between what their newest snapshot covers and {@code endOffset}.
+     * Replays the batches between the newest producer snapshot and {@code endOffset} into the producer state.
      *
      * @param segments in offset order
      */
@@ -101,7 +101,10 @@ final class LogRebuild {
         segment.failIfDamaged(cursor);
     }
 
-    /** Lets the producers take in the cursor's batch, and the transaction index what it aborts and does not know. */
+    /**
+     * Applies the cursor's batch to the producer state, and adds any transaction that it aborts to the index if
+     * missing.
+     */
     private static void append(ProducerStateManager producers, LogSegment segment, BatchCursor cursor)
             throws IOException {
         if (cursor.batch().isControl() && !cursor.loadWhole()) {

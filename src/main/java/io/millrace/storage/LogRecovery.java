@@ -21,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds the last good batch of a log that was not closed: checks every batch behind the recovery point, and cuts the log
- * before the first that is torn or damaged. What lies before the recovery point was on the disk and is not read.
+ * Recovers a log after an unclean shutdown. Validates every batch after the recovery point and truncates the log at the
+ * first torn or corrupt one. Data before the recovery point was fsynced and is not read.
  *
  * <p>Confined to the loading worker.
  */
@@ -33,11 +33,14 @@ final class LogRecovery {
     private final Path directory;
     private final LogEnvironment environment;
     private final LeaderEpochCache epochs;
-    /** Whether there was a list of epochs: where it is lost, or not ours, the batches tell them and nothing speaks against one. */
+    /**
+     * Whether the leader epoch checkpoint is usable. If it is lost or foreign, epochs are taken from the batches
+     * without validation.
+     */
     private final boolean epochsKnown;
 
     private final long recoveryPoint;
-    /** Whether offsets follow without gaps, as they do where nothing is ever compacted away. */
+    /** Whether offsets must be contiguous, as in a log that was never compacted. */
     private final boolean dense;
 
     private final ByteBuffer window;
@@ -61,10 +64,10 @@ final class LogRecovery {
     }
 
     /**
-     * What is left of the log, durable; the last segment is active.
+     * The recovered log, which is durable. The last segment is active.
      *
-     * @param damaged whether something had to be cut off that was on the disk once
-     * @param torn whether something had to be cut off that no force had brought there
+     * @param damaged whether data that had once been durable was truncated
+     * @param torn whether data that had never been fsynced was truncated
      */
     record Recovered(List<LogSegment> segments, long nextOffset, boolean damaged, boolean torn) {}
 
@@ -105,7 +108,7 @@ final class LogRecovery {
         }
     }
 
-    /** What was behind the recovery point may only be in the page cache; what was before it need not wait again. */
+    /** Data after the recovery point may be only in the page cache. Data before it needs no second fsync. */
     private void force(LogSegment segment, Scan scan) throws IOException {
         if (scan.cut() || scan.nextOffset() > recoveryPoint) {
             segment.records().force(false);
@@ -113,10 +116,10 @@ final class LogRecovery {
     }
 
     /**
-     * What is left of a segment.
+     * The result of recovering one segment.
      *
-     * @param cut whether the file became shorter; also where nothing was damaged
-     * @param torn whether the damage is what a power cut leaves of batches that no force had brought to the disk
+     * @param cut whether the file was truncated, which can also happen without corruption
+     * @param torn whether the corruption is a torn write of unsynced batches, as left by a power failure
      */
     private record Scan(
             long nextOffset,
@@ -125,9 +128,9 @@ final class LogRecovery {
             @Nullable String damage) {}
 
     /**
-     * Goes over a segment to its end.
+     * Scans a segment to its end.
      *
-     * @param due where the next segment begins, if there is one
+     * @param due the base offset of the next segment, if any
      */
     private Scan scan(LogSegment segment, OptionalLong due) throws IOException {
         SegmentFile records = segment.records();
@@ -150,7 +153,7 @@ final class LogRecovery {
         }
         boolean prepared = damage == null && cursor.damage() != null && isPrepared(cursor, nextOffset, due);
         damage = damage == null && !prepared ? cursor.damage() : damage;
-        // Where another segment follows, nobody can tell: that counts as damage.
+        // If another segment follows, a torn write is indistinguishable from corruption and counts as such.
         boolean torn = damage != null && due.isEmpty() && UnforcedEnd.isAt(records, cursor.position(), nextOffset);
         if (prepared) {
             records.truncateTo(cursor.position());
@@ -174,22 +177,25 @@ final class LogRecovery {
     }
 
     /**
-     * Whether the batches end where space begins that was prepared for more, which is neither a record nor damage. An acknowledged record
-     * cannot be in it: the force before its acknowledgement brought all its pages to the disk, and nothing ever writes zeros over records. Of a
-     * group whose force had not returned any of the pages may be there, in any order: a batch counts only if its checksum fits, which it does
-     * not where one of them is missing, because then zeros stand in its place. That holds as long as nothing but zeros was behind the end
-     * before; of an older batch the rest could complete the head of a new one, since the checksum leaves out offset and length. So files of
-     * deleted segments are not written over.
+     * Returns whether the batches are followed only by preallocated space, which is not corruption. That space cannot
+     * hide an acknowledged record: the fsync before the acknowledgment persisted all of its pages, and zeros are never
+     * written over records.
      *
-     * <p>In a segment that is not the last nothing may be missing before the next one; it had its end cut off before a record came behind it.
+     * <p>If the fsync of a group commit had not returned, any subset of its pages may have been persisted. A missing
+     * page reads as zeros, so its batch fails the checksum. This holds only if the space contained nothing but zeros:
+     * the checksum excludes offset and length, so the rest of an old batch could complete the head of a new one. For
+     * this reason the files of deleted segments are never recycled.
+     *
+     * <p>A segment other than the last must end exactly where the next one starts, because it was trimmed before any
+     * later record was written.
      */
     private static boolean isPrepared(BatchCursor cursor, long nextOffset, OptionalLong due) throws IOException {
         return (due.isEmpty() || due.getAsLong() == nextOffset) && cursor.onlyZerosLeft();
     }
 
     /**
-     * Position of a sound batch at or before the recovery point, by the index; 0 where the index leads nowhere. The index
-     * keeps only what it says of the bytes before that position.
+     * Uses the index to find the position of a valid batch at or before the recovery point, or 0 if there is none. Only
+     * the index entries before that position are kept.
      */
     private int trustedPosition(LogSegment segment) throws IOException {
         SegmentIndexes indexes = segment.indexes();
@@ -232,7 +238,7 @@ final class LogRecovery {
         if (!epochsKnown) {
             return null;
         }
-        // The checksum leaves out the epoch, but the epochs were written before the batch.
+        // The checksum excludes the epoch, but the epoch checkpoint was written before the batch.
         OptionalInt epoch = epochs.dueInsteadOf(batch);
         return epoch.isPresent()
                 ? "leader epoch " + batch.leaderEpoch() + " stands where " + epoch.getAsInt() + " is due"
@@ -246,7 +252,7 @@ final class LogRecovery {
         }
     }
 
-    /** Leaves in the transaction index what belongs to the bytes that are left; a damaged one is told again. */
+    /** Truncates the transaction index to the remaining data. A corrupt index is rebuilt. */
     private void settleTransactions(LogSegment segment, long nextOffset) throws IOException {
         TransactionIndex transactions = segment.indexes().transactions();
         Optional<String> damage = transactions.damage();
@@ -260,9 +266,9 @@ final class LogRecovery {
         }
     }
 
-    /** Segments behind a cut cannot be part of the log any more; they go as deleted segments do. */
+    /** Deletes the segments after the truncation point, in the same way as other deleted segments. */
     private void setAside(List<LogSegment> segments, long endOffset) throws IOException {
-        for (int i = segments.size() - 1; i >= 0; i--) { // Newest first: a crash half way leaves no hole.
+        for (int i = segments.size() - 1; i >= 0; i--) { // Newest first, so that a crash midway leaves no gap.
             LogSegment segment = segments.get(i);
             LOG.warn(
                     "{}: removing segment {} with {} bytes, because the log ends at offset {} before it",

@@ -9,7 +9,7 @@ import io.millrace.storage.segment.SegmentIndexes;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** Seals the active segment and begins a new one. Owned by the partition's context. */
+/** Seals the active segment and starts a new one. Owned by the partition's context. */
 final class LogRoller {
     private final LogState state;
 
@@ -18,14 +18,14 @@ final class LogRoller {
     }
 
     /**
-     * Rolls at the log end, or at {@code firstOffset} where the offsets up to {@code lastOffset} are too far away from
-     * the end. What fails before the last step leaves the old segment active, and the next roll does it all again.
+     * Rolls at the log end, or at {@code firstOffset} if {@code lastOffset} is too far from the log end for a relative
+     * offset. A failure before the last step leaves the old segment active, and the next roll starts over.
      */
     void roll(long firstOffset, long lastOffset) throws IOException {
         LogPosition end = state.logEnd();
         LogSegment old = state.segments().active();
         if (old.records().sizeBytes() == 0 && old.baseOffset() == end.offset()) {
-            return; // Empty already: a second segment of this name cannot be.
+            return; // Already empty, and a new segment would have the same name.
         }
         long baseOffset = lastOffset - end.offset() <= Integer.MAX_VALUE ? end.offset() : firstOffset;
         state.takeProducerSnapshot();
@@ -42,8 +42,8 @@ final class LogRoller {
     }
 
     /**
-     * The length of a sealed file is on the disk before any record behind it counts as flushed, so a start never has to look for its
-     * end. Where everything in it was flushed already, no flush to come would see to that.
+     * The length of a sealed file must be durable before any later record counts as flushed, so that startup never has
+     * to search for its end. If the segment is already fully flushed, no later flush would fsync it.
      */
     private void cutToLength(LogSegment segment) throws IOException {
         if (state.flushedEnd().offset() == state.logEnd().offset()) {
@@ -53,24 +53,24 @@ final class LogRoller {
         }
     }
 
-    /** Seals the active segment where its records have waited too long for compaction; it can be compacted then. */
+    /** Rolls the active segment if its records have exceeded the maximum compaction lag, which makes it cleanable. */
     void rollForCompaction() throws IOException {
         if (RollPolicy.keepsFromCompaction(state.segments().active(), state.config(), state.nowMs())) {
             rollAll();
         }
     }
 
-    /** Seals the active segment although nothing is to be appended. */
+    /** Rolls the active segment without a pending append. */
     void rollAll() throws IOException {
         LogPosition end = state.logEnd();
         boolean flushed = state.flushedEnd().offset() == end.offset();
         roll(end.offset(), end.offset());
         if (flushed) {
-            state.advanceFlushedEnd(state.logEnd()); // No flush would come to say so.
+            state.advanceFlushedEnd(state.logEnd()); // No later flush would advance it.
         }
     }
 
-    /** A new, empty, active segment with its records file. */
+    /** Creates an empty active segment and its log file. */
     static LogSegment create(
             LogEnvironment environment, Path directory, long baseOffset, TopicConfig config, long nowMs)
             throws IOException {

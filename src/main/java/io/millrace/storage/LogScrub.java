@@ -7,10 +7,9 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * One look through a log for bytes that are not as they were written any more, a bounded piece at a time. What it finds is
- * {@link LogDamage#first}.
+ * One scan of a log for corruption, performed in bounded steps. Findings are reported through {@link LogDamage#first}.
  *
- * <p>Confined to one worker at a time. Ends a segment at its first damage.
+ * <p>Confined to one worker at a time. The scan of a segment stops at its first corruption.
  */
 public final class LogScrub {
     private final LogState state;
@@ -19,7 +18,7 @@ public final class LogScrub {
     private final Deque<LogSegment> left;
     private int position;
 
-    /** A batch before {@link #position}, whose successor is known with it. */
+    /** The position of a batch before {@link #position}, from which the next expected offset is derived. */
     private int context;
 
     LogScrub(LogState state, LogDamage damage, boolean all) {
@@ -30,10 +29,10 @@ public final class LogScrub {
     }
 
     /**
-     * Looks on.
+     * Continues the scan.
      *
-     * @param maxBytes bytes to read, give or take one batch
-     * @return bytes that were read; 0 once everything was looked at
+     * @param maxBytes the bytes to read, give or take one batch
+     * @return the bytes read, or 0 once the scan is complete
      */
     public long step(long maxBytes) throws IOException {
         while (!left.isEmpty() && !state.isClosed()) {
@@ -55,7 +54,7 @@ public final class LogScrub {
         return 0;
     }
 
-    /** What this process appended to the active segment is left for when it is sealed. */
+    /** Data that this process appended to the active segment is skipped until the segment is sealed. */
     private int endOf(LogSegment segment) {
         boolean active = state.segments().active() == segment;
         CheckedBytes checked = segment.checked();

@@ -17,15 +17,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The parts of one log and the marks that say how much of it counts.
+ * The shared state of one log: its segments, caches and offsets.
  *
- * <p>Changed by the partition's owner only; the volatile marks are what other threads go by. Invariant: log start offset
- * &lt;= flushed end offset &lt;= log end offset, and bytes before {@code logEnd} are whole batches in ascending order.
+ * <p>Modified only by the partition's owner; other threads read the volatile offsets. Invariant: {@code log start
+ * offset <= flushed end offset <= log end offset}, and the bytes before {@code logEnd} are complete batches in
+ * ascending order.
  */
 public final class LogState {
     private static final Logger LOG = LoggerFactory.getLogger(LogState.class);
 
-    /** The heap of a sealed segment, whatever its size. */
+    /** The heap usage of a sealed segment, regardless of its size. */
     private static final long SEGMENT_HEAP_BYTES = 1_536;
 
     private final TopicPartition topicPartition;
@@ -46,13 +47,13 @@ public final class LogState {
     private final LogDamage damage = new LogDamage(this);
     private final HotTail hotTail = new HotTail();
 
-    /** Offset in the checkpoint file, or in the one that is being written; the writer of checkpoints sets it. */
+    /** The recovery point that is checkpointed or being checkpointed. Set by the checkpoint writer. */
     private volatile long recoveryPoint;
 
-    /** Log start in the checkpoint file, which a start after a crash goes by; the writer of checkpoints sets it. */
+    /** The checkpointed log start offset, which applies after a crash. Set by the checkpoint writer. */
     private volatile long recordedLogStart;
 
-    /** How often the log was cut; a flush taken before a cut says nothing about what came after. */
+    /** The number of truncations. A flush that was prepared before a truncation does not cover later data. */
     private volatile long truncations;
 
     private int accountedSegments;
@@ -105,7 +106,7 @@ public final class LogState {
         return directory;
     }
 
-    /** The directory was renamed; the files in it kept their names. */
+    /** Updates the path after the directory was renamed. The file names are unchanged. */
     public void directory(Path directory) {
         this.directory = directory;
         gaps = new KnownGaps(directory);
@@ -161,7 +162,7 @@ public final class LogState {
         return flushedEnd;
     }
 
-    /** Raises the flushed end; a later flush may have come first. */
+    /** Advances the flushed end, unless a later flush has completed first. */
     void advanceFlushedEnd(LogPosition end) {
         boolean rolled = end.segmentBaseOffset() > flushedEnd.segmentBaseOffset();
         if (end.offset() > flushedEnd.offset() || (end.offset() == flushedEnd.offset() && rolled)) {
@@ -174,8 +175,8 @@ public final class LogState {
     }
 
     /**
-     * Publishes the producers' oldest open transaction with its position. Where that cannot be read, the old one stays:
-     * readers of committed records then wait longer than they must.
+     * Publishes the first unstable offset with its position. If the position cannot be read, the old value stays, which
+     * only delays read_committed consumers.
      */
     void refreshFirstUnstable(LogReader reader) {
         OptionalLong first = producers.firstUndecidedOffset();
@@ -199,8 +200,8 @@ public final class LogState {
     }
 
     /**
-     * Writes what is known of the producers up to the log end, without waiting for the disk. The aborted transactions go
-     * to the disk first: a start that trusts the snapshot does not look for them again.
+     * Writes a producer snapshot at the log end, without an fsync. The transaction index is fsynced first, because
+     * recovery does not rebuild it below a snapshot.
      */
     void takeProducerSnapshot() throws IOException {
         forceTransactions();
@@ -214,7 +215,7 @@ public final class LogState {
         }
     }
 
-    /** Waits until the aborted transactions of the active segment are on the disk. */
+    /** Fsyncs the transaction index of the active segment. */
     public void forceTransactions() throws IOException {
         TransactionIndex transactions = segments.active().indexes().transactions();
         transactions.restore();
@@ -233,10 +234,10 @@ public final class LogState {
         return truncations;
     }
 
-    /** What the next checkpoint is to say; for its writer, of which there is one at a time. */
+    /** Returns the recovery point for the next checkpoint. Called by one checkpoint writer at a time. */
     long takeRecoveryPoint() {
         long offset;
-        do { // Either this sees that the end moved back, or moveBack sees what the checkpoint will say.
+        do { // Either this thread sees that the end moved back, or moveBack sees the new recovery point.
             offset = flushedEnd.offset();
             recoveryPoint = offset;
         } while (flushedEnd.offset() < offset);
@@ -244,12 +245,12 @@ public final class LogState {
     }
 
     /**
-     * Moves the end back, before bytes are removed, so that no reader starts on them.
+     * Moves the log end back before bytes are removed, so that no new read starts on them.
      *
-     * @return whether a checkpoint says more than there is now: a start after a crash would trust what comes there next, or take
-     *     it for deleted
+     * @return whether a checkpoint is now ahead of the log, in which case crash recovery would skip validating new data
+     *     or treat it as deleted
      */
-    @SuppressWarnings("NonAtomicVolatileUpdate") // The owner alone writes it.
+    @SuppressWarnings("NonAtomicVolatileUpdate") // Only the owner writes it.
     boolean moveBack(LogPosition end, long startOffset) {
         boolean startMovesBack = startOffset < logStartOffset;
         truncations = truncations + 1;

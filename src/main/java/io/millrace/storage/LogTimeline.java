@@ -7,11 +7,11 @@ import io.millrace.storage.segment.SegmentFile;
 import java.io.IOException;
 
 /**
- * Counts the records of a log by time: of a short log from the headers of its batches, of a long one from its time index, which is exact to
- * {@code index.interval.bytes}. Thread-safe because it changes nothing.
+ * Builds a histogram of a log's records by timestamp. Uses the batch headers of a small log, and the time index of a
+ * large one, which is accurate to {@code index.interval.bytes}. Thread-safe because it is read-only.
  */
 public final class LogTimeline {
-    /** Up to here headers are walked: a disk reads so much at once. */
+    /** Batch headers are scanned up to this log size, which a disk reads quickly. */
     private static final long SHORT_BYTES = 8 << 20;
 
     private final LogState state;
@@ -20,7 +20,10 @@ public final class LogTimeline {
         this.state = state;
     }
 
-    /** When the first record is from and the latest timestamp of all; -1 where there is none. May touch the disk. */
+    /**
+     * Returns the timestamp of the first record and the largest timestamp, or -1 if there is none. May block on disk
+     * I/O.
+     */
     public long[] firstAndLast() throws IOException {
         long first = RecordBatch.NO_TIMESTAMP;
         long last = RecordBatch.NO_TIMESTAMP;
@@ -48,10 +51,10 @@ public final class LogTimeline {
     }
 
     /**
-     * Adds to each count how many records are from its stretch of time. May touch the disk.
+     * Adds the number of records in each time bucket to its count. May block on disk I/O.
      *
-     * @param fromMs where the first stretch begins
-     * @param bucketMs how long each is
+     * @param fromMs the start of the first bucket
+     * @param bucketMs the width of each bucket
      */
     public void count(long fromMs, long bucketMs, long[] counts) throws IOException {
         boolean isShort = state.segments().sizeBytes() <= SHORT_BYTES;
@@ -81,7 +84,7 @@ public final class LogTimeline {
         }
     }
 
-    /** A batch says when its first and its last record are from; those between are taken for evenly spread. */
+    /** Assumes that a batch's records are evenly distributed between its first and last timestamps. */
     private static void spread(RecordBatch batch, long fromMs, long bucketMs, long[] counts) {
         int records = batch.recordCount();
         long begin = Math.min(batch.baseTimestampMs(), batch.maxTimestampMs());

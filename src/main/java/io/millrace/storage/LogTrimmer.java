@@ -10,7 +10,7 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Removes the beginning of a log: retention and DeleteRecords. Owned by the partition's context. */
+/** Deletes the head of a log, for retention and DeleteRecords. Owned by the partition's context. */
 final class LogTrimmer {
     private static final Logger LOG = LoggerFactory.getLogger(LogTrimmer.class);
 
@@ -71,7 +71,10 @@ final class LogTrimmer {
         return spans;
     }
 
-    /** Only full segments are copied to the object store: one whose time is over and that nobody writes to ends here. */
+    /**
+     * Rolls an idle active segment that is past its age limit, because only sealed segments are uploaded to tiered
+     * storage.
+     */
     private void rollForCopy(LogPosition end, long highWatermark) throws IOException {
         LogSegment active = state.segments().active();
         if (state.config().tier().enabled()
@@ -104,7 +107,7 @@ final class LogTrimmer {
         }
     }
 
-    /** Renames the files away and queues them; readers that hold the records keep them. */
+    /** Renames the files and queues them for deletion. Readers that hold a reference can continue. */
     private void retire(LogSegment segment) throws IOException {
         segment.setAside(state.directory());
         for (var path : segment.paths()) {

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Removes the end of a log. Owned by the partition's context. */
+/** Truncates the tail of a log. Owned by the partition's context. */
 final class LogTruncation {
     private static final Logger LOG = LoggerFactory.getLogger(LogTruncation.class);
 
@@ -26,11 +26,11 @@ final class LogTruncation {
         this.reader = reader;
     }
 
-    /** Removes all batches that reach {@code offsetExclusive} or lie behind it. */
+    /** Removes all batches that contain offsets at or after {@code offsetExclusive}. */
     void truncateTo(long offsetExclusive) throws IOException {
         LogPosition end = state.logEnd();
         if (offsetExclusive >= end.offset()) {
-            state.epochs().truncateFromEnd(end.offset()); // A term in which nothing was written, which no leader knows.
+            state.epochs().truncateFromEnd(end.offset()); // Drops an epoch without records, which no leader knows.
             return;
         }
         LOG.info("{}: truncating from offset {} to {}", state.topicPartition(), end.offset(), offsetExclusive);
@@ -58,10 +58,10 @@ final class LogTruncation {
         }
     }
 
-    /** Puts an empty segment in the place of one of which nothing is left; there may not even be a file any more. */
+    /** Replaces an entirely lost segment, whose file may no longer exist, with an empty one. */
     private void beginAnew(LogSegment lost, long newEnd) throws IOException {
         moveBack(new LogPosition(newEnd, lost.baseOffset(), 0), Math.min(state.logStartOffset(), newEnd));
-        state.damage().doubtFiles(); // Until the next look: this may fail half way.
+        state.damage().doubtFiles(); // Until the next check, because this may fail midway.
         removeBehind(lost);
         restoreDirectory();
         lost.deleteFiles();
@@ -97,7 +97,7 @@ final class LogTruncation {
         return place == RecentBatches.UNKNOWN ? sizeBytes : RecentBatches.position(place);
     }
 
-    /** A batch is removed whole: where the offset lies inside one, the log ends at the batch's first offset. */
+    /** Batches are removed whole: if the offset is inside a batch, the log ends at that batch's base offset. */
     private static long endAt(LogSegment kept, int position, long offset) throws IOException {
         BatchCursor cursor = kept.cursor(position, kept.records().sizeBytes());
         return cursor.next() ? Math.min(offset, cursor.batch().baseOffset()) : offset;
@@ -119,7 +119,7 @@ final class LogTruncation {
         delete(removed);
     }
 
-    /** Newest first, so that a crash half way leaves no hole. */
+    /** Deletes newest first, so that a crash midway leaves no gap. */
     private static void delete(List<LogSegment> removed) throws IOException {
         for (int i = removed.size() - 1; i >= 0; i--) {
             removed.get(i).delete();
@@ -140,7 +140,7 @@ final class LogTruncation {
         LogSegment same = named(offset);
         if (same != null) {
             removed.remove(same);
-            same.deleteFiles(); // Later, that would be the files of the fresh one, which has the same names.
+            same.deleteFiles(); // Now, because the new segment's files have the same names.
         }
         LogSegment fresh = create(offset);
         moveBack(new LogPosition(offset, offset, 0), offset);
@@ -159,7 +159,7 @@ final class LogTruncation {
         return segment != null && segment.baseOffset() == baseOffset ? segment : null;
     }
 
-    /** Clears what an append that failed half way taught indexes, epochs and producers. */
+    /** Rolls back the changes of a failed append to the indexes, epoch cache and producer state. */
     void resetToLogEnd() throws IOException {
         LogSegment active = state.segments().active();
         active.records().trim();

@@ -25,11 +25,12 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 
 /**
- * The log of one partition: its segments, indexes, leader epochs and producer states.
+ * The log of one partition: its segments, indexes, leader epochs and producer state.
  *
- * <p>Owned by the partition's context: methods that change it are called there only. Methods marked <em>any thread</em>
- * read what the owner has published. What is asked beside appending, reading and replication has its own places: {@link #lookup},
- * {@link #timeline}, {@link #damage} and {@link #swap}. Invariant: log start offset &lt;= flushed end offset &lt;= log end offset.
+ * <p>Owned by the partition's context, on which all mutating methods must be called. Methods marked <em>any thread</em>
+ * read state that the owner has published. Operations other than appending, reading and replication are reached through
+ * {@link #lookup}, {@link #timeline}, {@link #damage} and {@link #swap}. Invariant: {@code log start offset <= flushed
+ * end offset <= log end offset}.
  */
 public final class PartitionLog {
     /** Replaced as a whole when the log moves to another directory. */
@@ -59,7 +60,7 @@ public final class PartitionLog {
         return parts.state().directory();
     }
 
-    /** Whether the disk will be full soon, or is. Any thread. */
+    /** Returns whether the disk is low on space or full. Any thread. */
     public boolean diskRunsShort() {
         return SpareRoom.runsShort(directory());
     }
@@ -79,66 +80,70 @@ public final class PartitionLog {
         return parts.state().logStartOffset();
     }
 
-    /** First offset that is readable after a crash of this node too. Any thread. */
+    /** Returns the log start offset that would apply after a crash of this broker. Any thread. */
     public long durableLogStart() {
         LogState state = parts.state();
         return Math.min(state.recordedLogStart(), state.logStartOffset());
     }
 
-    /** The checkpoint file says {@code offset} now; for its writer. */
+    /** Called by the checkpoint writer once {@code offset} is checkpointed as the log start offset. */
     public void logStartRecorded(long offset) {
         parts.state().recordedLogStart(offset);
     }
 
-    /** Returns once {@link #durableLogStart} of this log and all others of the node is where they start now. Any thread. */
+    /** Blocks until {@link #durableLogStart} is up to date for all logs of the broker. Any thread. */
     public void recordLogStarts() throws IOException {
         parts.state().environment().checkpoints().writeLogStarts();
     }
 
-    /** Next offset to be written, and where. Any thread. */
+    /** Returns the log end offset and its position. Any thread. */
     public LogPosition logEnd() {
         return parts.state().logEnd();
     }
 
-    /** Everything before it is on disk (the recovery point). Any thread. */
+    /** Returns the end of the durable data (the recovery point). Any thread. */
     public LogPosition flushedEnd() {
         return parts.state().flushedEnd();
     }
 
     /**
-     * How much was committed when somebody said so last, which may be the checkpoint of a run before; kept here to be written down.
-     * Not above {@link #logEnd}, which may be lower than it was in that run. Any thread.
+     * Returns the last recorded high watermark, which is kept here for checkpointing and may come from the previous
+     * run's checkpoint. Capped at {@link #logEnd}, which may be lower than in that run. Any thread.
      */
     public long highWatermark() {
         return Math.max(logStartOffset(), Math.min(highWatermark, logEnd().offset()));
     }
 
-    /** Takes the high watermark down for {@link #highWatermark}. */
+    /** Records the value of {@link #highWatermark}. */
     public void noteHighWatermark(long offset) {
         highWatermark = offset;
     }
 
     /**
-     * Every replica has what is before it, as far as is known here. Compaction takes away for good only what is: a replica that comes back
-     * later would never hear of the deletion, or of the end of a transaction, and would tell another story once it leads. Any thread.
+     * Returns the offset below which all replicas are known to have the log. Compaction removes tombstones and markers
+     * only below it. Otherwise a replica that returns later would miss a deletion or the end of a transaction, and
+     * serve different data once it becomes leader. Any thread.
      */
     public long heldByAll() {
         return heldByAll;
     }
 
-    /** Takes down for {@link #heldByAll} what the leader has found out. Any thread. */
+    /** Records the value of {@link #heldByAll}, as determined by the leader. Any thread. */
     public void noteHeldByAll(long offset) {
         heldByAll = offset;
     }
 
-    /** First offset of the oldest transaction that is open or not committed to have ended, if there is one. Any thread. */
+    /**
+     * Returns the first offset of the oldest transaction that is open or whose marker is not yet committed, if any. Any
+     * thread.
+     */
     public Optional<LogPosition> firstUnstable() {
         return parts.state().firstUnstable();
     }
 
     /**
-     * First offset that was in this log before it was opened and is not in it now, because a file is gone or was damaged; empty
-     * as a rule. What lies behind it cannot be trusted either.
+     * Returns the first offset that was found to be lost when the log was loaded, because a file was missing or
+     * corrupt. Normally empty. The data after it cannot be trusted either.
      */
     public OptionalLong firstMissing() {
         return firstMissing;
@@ -153,57 +158,69 @@ public final class PartitionLog {
         return parts.state().segments().sizeBytes();
     }
 
-    /** Bytes in full segments that begin at or behind an offset. Any thread. */
+    /** Returns the size of the sealed segments that start at or after an offset. Any thread. */
     public long fullBytesFrom(long offset) {
         return parts.state().segments().fullBytesFrom(offset);
     }
 
-    /** Bytes in segments that begin at or behind an offset, with the one that is written to. Any thread. */
+    /** Returns the size of the segments that start at or after an offset, including the active one. Any thread. */
     public long bytesFrom(long offset) {
         return parts.state().segments().bytesFrom(offset);
     }
 
-    /** End of the full segments that are to be copied by their age or by what is behind them. Any thread, which may read files. */
+    /**
+     * Returns the end offset of the sealed segments that are due for upload, by age or by the amount of newer data. Any
+     * thread; may block on disk I/O.
+     */
     public long copyDueEnd(long nowMs) throws IOException {
         return Retention.copyDueEnd(parts.state().segments().list(), config(), nowMs);
     }
 
-    /** How many full segments begin at or behind an offset. Any thread. */
+    /** Returns the number of sealed segments that start at or after an offset. Any thread. */
     public int fullSegmentsFrom(long offset) {
         return parts.state().segments().fullSegmentsFrom(offset);
     }
 
-    /** When the segment that is written to is full by its age, by the wall clock. Any thread. */
+    /** Returns the wall-clock time at which the active segment is due to roll by age. Any thread. */
     public long activeUntilMs() {
         return RollPolicy.untilMs(parts.state().segments().active(), config());
     }
 
     /**
-     * Validates the batches in {@code batches} (position to limit), stamps offsets and leader epoch in place, and appends
-     * them. The buffer is not kept.
+     * Validates the batches in {@code batches} (position to limit), assigns offsets and the leader epoch in place, and
+     * appends them. The buffer is not retained.
      *
-     * @throws IOException the disk refused; nothing became readable and a later append may work again
+     * @throws IOException if the write failed; nothing became readable, and a later append may succeed
      */
     public AppendOutcome append(ByteBuffer batches, int leaderEpoch, AppendOrigin origin) throws IOException {
         return parts.appender().append(batches, leaderEpoch, origin);
     }
 
-    /** Covers everything appended so far; the caller forces it (any thread) and then calls {@link #onFlushed}. */
+    /**
+     * Prepares a flush of everything appended so far. The caller runs it on any thread and then calls {@link
+     * #onFlushed}.
+     */
     public FlushTicket prepareFlush() {
         return parts.flusher().prepare();
     }
 
-    /** Raises {@link #flushedEnd} after {@link FlushTicket#force} returned. */
+    /** Advances {@link #flushedEnd} after {@link FlushTicket#force} has returned. */
     public void onFlushed(FlushTicket ticket) {
         parts.flusher().onFlushed(ticket);
     }
 
-    /** Whether a flush still has anything to say: not after the log went over to a copy that is on the disk as a whole. */
+    /**
+     * Returns whether a flush is still relevant. It is not once the log has switched to a fully durable copy in another
+     * directory.
+     */
     public boolean concerns(FlushTicket ticket) {
         return ((LogFlush) ticket).isOf(parts.state());
     }
 
-    /** Work that makes the next flushes quick, if there is some now; for one thread that may wait for the disk. */
+    /**
+     * Returns a preallocation task that speeds up later flushes, if one is due. It must run on a thread that may block
+     * on disk I/O.
+     */
     public Optional<Runnable> spaceAhead() {
         return parts.flusher().space().due();
     }
@@ -218,13 +235,13 @@ public final class PartitionLog {
     }
 
     /**
-     * Reads whole batches from the one that contains {@code offset}. Any thread; may touch the disk unless
-     * {@link #isHot} says otherwise.
+     * Reads batches, starting with the one that contains {@code offset}. Any thread; may block on disk I/O unless
+     * {@link #isHot} is true.
      *
-     * @param maxBytes bound of the slice; the last batch may be cut there unless it is the first
-     * @param upperBound no byte at or behind this position is returned
-     * @param minOneBatch return the first batch whole even when it is larger than {@code maxBytes}
-     * @return the slice (possibly empty), or a refusal (OFFSET_OUT_OF_RANGE, CORRUPT_MESSAGE where the bytes are damaged)
+     * @param maxBytes the maximum size of the slice; the last batch may be partial unless it is the first
+     * @param upperBound no byte at or after this position is returned
+     * @param minOneBatch whether to return the whole first batch even if it exceeds {@code maxBytes}
+     * @return the slice (possibly empty) or an error (OFFSET_OUT_OF_RANGE, or CORRUPT_MESSAGE for corrupt data)
      */
     public Outcome<RecordSlice> read(long offset, int maxBytes, LogPosition upperBound, boolean minOneBatch)
             throws IOException {
@@ -239,10 +256,13 @@ public final class PartitionLog {
                 throw failed;
             }
         }
-        return parts.reader().read(offset, maxBytes, upperBound, minOneBatch); // The log has moved meanwhile.
+        return parts.reader().read(offset, maxBytes, upperBound, minOneBatch); // The log was moved concurrently.
     }
 
-    /** Whether a read at {@code offset} is of recently written bytes in an open file, so that it will not block. Any thread. */
+    /**
+     * Returns whether a read at {@code offset} hits recently written data in an open file, and so will not block. Any
+     * thread.
+     */
     public boolean isHot(long offset) {
         return parts.reader().isHot(offset);
     }
@@ -258,30 +278,33 @@ public final class PartitionLog {
     }
 
     /**
-     * Aborted transactions that overlap what was read: {@code records} from {@code fromOffset}, below {@code boundOffset}. May
-     * name a few that begin a little behind it. Any thread.
+     * Returns the aborted transactions that overlap a read: {@code records} from {@code fromOffset}, below {@code
+     * boundOffset}. May include a few that start shortly after it. Any thread.
      */
     public List<AbortedTransaction> abortedTransactions(long fromOffset, RecordSlice records, long boundOffset)
             throws IOException {
         return parts.aborted().within(fromOffset, records, boundOffset);
     }
 
-    /** Searches by time, and what tools and the console ask. To be taken anew for each question: a move replaces it. Any thread. */
+    /**
+     * Returns the timestamp lookups and the queries for tools and the console. Do not cache the result: a move to
+     * another log directory replaces it. Any thread.
+     */
     public LogLookup lookup() {
         return parts.lookup();
     }
 
-    /** How the records spread over time; taken anew as {@link #lookup} is. Any thread. */
+    /** Returns the histogram of records by time. Like {@link #lookup}, it must not be cached. Any thread. */
     public LogTimeline timeline() {
         return new LogTimeline(parts.state());
     }
 
-    /** What is known of damaged bytes, and the search for more; taken anew as {@link #lookup} is. Any thread. */
+    /** Returns the corruption tracker. Like {@link #lookup}, it must not be cached. Any thread. */
     public LogDamage damage() {
         return parts.state().damage();
     }
 
-    /** What compaction works on; taken anew as {@link #lookup} is. */
+    /** Returns the log cleaner's access to the segments. Like {@link #lookup}, it must not be cached. */
     public SegmentSwap swap() {
         return parts.swap();
     }
@@ -293,7 +316,7 @@ public final class PartitionLog {
                 .endOffsetFor(leaderEpoch, parts.state().logEnd().offset());
     }
 
-    /** The last epoch that is known to have begun; -1 when there is none. Any thread. */
+    /** Returns the latest known leader epoch, or -1 if there is none. Any thread. */
     public int latestLeaderEpoch() {
         return parts.state().epochs().latestEpoch().orElse(-1);
     }
@@ -304,25 +327,25 @@ public final class PartitionLog {
         return epoch.isPresent() ? Optional.of(epoch.getAsInt()) : Optional.empty();
     }
 
-    /** Notes that a leader epoch begins at the log end. */
+    /** Records that a leader epoch starts at the log end offset. */
     public void beginLeaderEpoch(int leaderEpoch) throws IOException {
         parts.state().failIfClosed();
         parts.state().epochs().assign(leaderEpoch, parts.state().logEnd().offset());
     }
 
-    /** Everything before {@code highWatermark} is committed, and with it the transactions that ended there. */
+    /** Marks everything before {@code highWatermark} as committed, including transaction markers. */
     public void onHighWatermark(long highWatermark) {
         if (parts.state().producers().onHighWatermark(highWatermark)) {
             parts.state().refreshFirstUnstable(parts.reader());
         }
     }
 
-    /** Whether a batch of this producer and epoch goes on with a transaction that is open here. */
+    /** Returns whether this producer and epoch have an open transaction in this log. */
     public boolean inTransaction(long producerId, short producerEpoch) {
         return parts.state().producers().inTransaction(producerId, producerEpoch);
     }
 
-    /** Whether this log remembers a producer. */
+    /** Returns whether this log has state for a producer. */
     public boolean knowsProducer(long producerId) throws IOException {
         return parts.state().producers().knows(producerId);
     }
@@ -332,34 +355,35 @@ public final class PartitionLog {
         return parts.state().producers().activeProducers();
     }
 
-    /** No producer that this log remembers has a higher ID; -1 if there is none. */
+    /** Returns an upper bound on the producer IDs that this log has state for, or -1 if there are none. */
     public long highestProducerId() {
         return parts.state().producers().highestProducerId();
     }
 
-    /** Forgets producers that have been idle for {@code producer.id.expiration.ms}. */
+    /** Expires producers that have been idle for {@code producer.id.expiration.ms}. */
     public void expireProducers() {
         parts.state().producers().expire(parts.state().nowMs());
         parts.state().refreshFirstUnstable(parts.reader());
     }
 
-    /** Rolls when {@code max.compaction.lag.ms} says that the active segment must become cleanable. */
+    /** Rolls the active segment if {@code max.compaction.lag.ms} requires it to become cleanable. */
     public void rollForCompaction() throws IOException {
         parts.state().failIfClosed();
         parts.roller().rollForCompaction();
     }
 
     /**
-     * Moves the log start up (DeleteRecords, retention); segments wholly below it are deleted later.
+     * Advances the log start offset (DeleteRecords, retention). Segments entirely below it are deleted later.
      *
-     * @return the new log start offset, which is the old one when {@code offset} is not above it
+     * @return the new log start offset, which is unchanged if {@code offset} is not above it
      */
     public long advanceLogStart(long offset) throws IOException {
         return parts.trimmer().advanceLogStart(offset);
     }
 
     /**
-     * Rolls and deletes what size and time retention say; only segments wholly below {@code highWatermark} go.
+     * Applies size and time retention, rolling if necessary. Only segments entirely below {@code highWatermark} are
+     * deleted.
      *
      * @return the number of segments deleted
      */
@@ -368,76 +392,78 @@ public final class PartitionLog {
     }
 
     /**
-     * The same for a topic of which segments wholly below {@code copiedEnd} are in the object store: no others go, if the topic wants them
-     * there.
+     * Applies retention to a log whose segments below {@code copiedEnd} are in tiered storage. If the topic is tiered,
+     * no other segments are deleted.
      */
     public int applyRetention(long highWatermark, long copiedEnd) throws IOException {
         return applyRetention(highWatermark, copiedEnd, RetentionHold.NONE);
     }
 
-    /** The same, where somebody may still need what is over. */
+    /** Applies retention, keeping the expired segments that {@code hold} still needs. */
     public int applyRetention(long highWatermark, long copiedEnd, RetentionHold hold) throws IOException {
         return parts.trimmer().applyRetention(highWatermark, copiedEnd, hold);
     }
 
     /**
-     * Copies all batches at and behind an offset into a file of their own, before they are removed; on the disk when this returns.
+     * Saves all batches from an offset on to a separate file, before they are truncated. The file is durable on return.
      *
-     * @param name beginning of the file's name, before the offset
+     * @param name the prefix of the file name, which the offset follows
      */
     public Path keepFrom(long offset, String name) throws IOException {
         parts.state().failIfClosed();
         return TailCopy.write(this, name, offset, parts.state().environment().opener());
     }
 
-    /** Removes all batches at and behind {@code offsetExclusive}. */
+    /** Removes all batches at and after {@code offsetExclusive}. */
     public void truncateTo(long offsetExclusive) throws IOException {
         parts.state().failIfClosed();
         parts.truncation().truncateTo(offsetExclusive);
     }
 
-    /** Removes all batches from the first {@link #damage} on; only where others have them. */
+    /** Truncates the log at the first {@link #damage}. Call only if other replicas have the records. */
     public void cutDamage() throws IOException {
         parts.state().failIfClosed();
         parts.truncation().cutDamage();
     }
 
-    /** Drops all batches and goes on, empty, at {@code offset}: a follower that ends where its leader's log has not begun. */
+    /**
+     * Removes all batches and restarts the log at {@code offset}. Used by a follower whose log ends before the leader's
+     * log start offset.
+     */
     public void restartAt(long offset) throws IOException {
         parts.state().failIfClosed();
         parts.truncation().restartAt(offset);
     }
 
     /**
-     * Writes a little beside the log and removes it again.
+     * Writes and deletes a small probe file in the log's directory.
      *
-     * @throws IOException the disk does not take writes
+     * @throws IOException if the disk is not writable
      */
     public void probeDisk() throws IOException {
         LogFiles.probe(parts.state().environment().opener(), parts.state().directory());
     }
 
-    /** Takes the id a topic got after its log was made; for logs of nodes that knew no ids. */
+    /** Assigns the topic ID to a log that was created by a broker without topic IDs. */
     public void adopt(TopicId topicId) throws IOException {
         PartitionMetadataFile.write(parts.state().directory(), topicId);
         parts.state().topicId(topicId);
     }
 
-    /** Offset that the next checkpoint gives as the one up to which this log needs no recovery; for its writer. */
+    /** Returns the recovery point for the next checkpoint. Called by the checkpoint writer. */
     public long takeRecoveryPoint() {
         return parts.state().takeRecoveryPoint();
     }
 
-    /** The parts as they are now; a move replaces them. */
+    /** Returns the current components. A move to another log directory replaces them. */
     public LogParts parts() {
         return parts;
     }
 
     /**
-     * Goes over to a copy of this log in another directory, which is the same byte for byte and durable; readers that hold
-     * slices of the old files keep them.
+     * Switches to a durable, byte-identical copy of this log in another directory. Slices of the old files stay valid.
      *
-     * @param former where the old files are by now
+     * @param former the current location of the old files
      */
     public void relocate(PartitionLog copy, Path former) throws IOException {
         LogParts old = parts;
@@ -450,12 +476,12 @@ public final class PartitionLog {
         old.abandon();
     }
 
-    /** Leaves on the disk all that the next start needs to trust the log, and lets the files go. */
+    /** Persists everything that the next startup needs to skip recovery, and closes the files. */
     public void close() throws IOException {
         parts.close();
     }
 
-    /** Lets the files go as they are; readers that hold a slice keep it. */
+    /** Closes the files without flushing. Slices held by readers stay valid. */
     public void abandon() throws IOException {
         parts.abandon();
     }

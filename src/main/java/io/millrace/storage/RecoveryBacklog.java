@@ -3,12 +3,12 @@ package io.millrace.storage;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * Bytes that are on the disk although no checkpoint says so yet: a start after a crash reads them again.
+ * Counts the bytes that are flushed but not yet checkpointed, which crash recovery would have to read.
  *
- * <p>Thread-safe because the sum is atomic: owners add what they forced, whoever writes checkpoints takes it away.
+ * <p>Thread-safe because the sum is atomic: owners add what they flush, and the checkpoint writer subtracts it.
  */
 public final class RecoveryBacklog {
-    /** Read again within a fraction of a second. */
+    /** Recovery reads this much in a fraction of a second. */
     private static final long BYTES_MAX = 256L << 20;
 
     private final LongAdder bytes = new LongAdder();
@@ -21,7 +21,10 @@ public final class RecoveryBacklog {
         return bytes.sum() >= BYTES_MAX;
     }
 
-    /** To be asked before a checkpoint is made up, and given to {@link #recorded} once it is written. */
+    /**
+     * Returns the backlog. Read it before building a checkpoint, and pass it to {@link #recorded} once the checkpoint
+     * is written.
+     */
     public long bytes() {
         return bytes.sum();
     }

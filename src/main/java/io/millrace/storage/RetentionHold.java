@@ -2,15 +2,17 @@ package io.millrace.storage;
 
 import java.util.List;
 
-/** Who may still need records that are over by retention. Owned by the partition's context. */
+/** Delays the deletion of expired segments that are still needed. Owned by the partition's context. */
 @FunctionalInterface
 public interface RetentionHold {
-    /** Nobody does. */
+    /** Holds no segments. */
     RetentionHold NONE = (expired, nowMs) -> expired.size();
 
-    /** How many of the segments whose time or room is over may go now, from the oldest one on. */
+    /**
+     * Returns how many of the segments that have expired by time or size may be deleted now, counting from the oldest.
+     */
     int release(List<Span> expired, long nowMs);
 
-    /** The offsets of a segment. */
+    /** The offset range of a segment. */
     record Span(long baseOffset, long endOffset) {}
 }

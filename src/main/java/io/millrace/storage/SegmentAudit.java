@@ -10,10 +10,10 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads batches of a segment again and says where they stop being as they were written: checksums, leader epochs, and offsets
- * that go on where the batch before ends. Gaps between offsets are none of its business, because compaction makes them.
+ * Verifies the batches of a segment and reports the first corrupt one. Checks checksums, leader epochs and offset
+ * order. Offset gaps are allowed, because compaction creates them.
  *
- * <p>Confined to its caller, who holds a reference on the records; thrown away after one walk.
+ * <p>Confined to its caller, which holds a reference to the segment file. Used for a single scan.
  */
 final class SegmentAudit {
     private static final ThreadLocal<ByteBuffer> WINDOW =
@@ -30,9 +30,9 @@ final class SegmentAudit {
     private long expected;
 
     /**
-     * An audit of bytes below {@code limit}.
+     * Creates a verifier for the bytes below {@code limit}.
      *
-     * @param limit end of the segment's published bytes
+     * @param limit the end of the segment's published bytes
      */
     SegmentAudit(LogState state, LogSegment segment, int limit) {
         this.state = state;
@@ -40,21 +40,23 @@ final class SegmentAudit {
         this.limit = limit;
     }
 
-    /** End of the last batch that was found sound. */
+    /** Returns the end position of the last valid batch. */
     int soundEnd() {
         return soundEnd;
     }
 
-    /** Where the last batch begins that was looked at. */
+    /** Returns the position of the last batch that was examined. */
     int lastPosition() {
         return previousPosition;
     }
 
     /**
-     * Checks the batches that begin within {@code from} to {@code to}, and adds what is sound to the segment's checked bytes.
+     * Verifies the batches that start between {@code from} and {@code to}, and adds the valid ones to the segment's
+     * verified range.
      *
-     * @param context position of a batch at or before {@code from}; those in between are only looked at to know what comes next
-     * @return the first damage
+     * @param context the position of a batch at or before {@code from}; the batches in between only establish the next
+     *     expected offset
+     * @return the first corruption, or null
      */
     @Nullable
     Damage check(int context, int from, int to) throws IOException {
@@ -89,7 +91,7 @@ final class SegmentAudit {
         return damage;
     }
 
-    /** Where offsets go back, the batch before may as well be the one that lies. */
+    /** If offsets go backward, the previous batch may be the corrupt one. */
     private @Nullable Damage chain(RecordBatch batch, int from) {
         if (expected == UNKNOWN || batch.baseOffset() >= expected) {
             return null;
@@ -109,7 +111,7 @@ final class SegmentAudit {
         if (!cursor.crcIsValid()) {
             int position = cursor.position();
             long behind = batch.nextOffset();
-            // The damage may be in the count of its records: the next batch has to agree.
+            // The record count may itself be corrupt, so the next batch must confirm it.
             BatchCursor next =
                     new BatchCursor(segment.records(), cursor.nextPosition(), limit, ByteBuffer.allocate(PEEK_BYTES));
             boolean agrees = next.next() && next.batch().baseOffset() == behind && behind > first;
@@ -128,7 +130,7 @@ final class SegmentAudit {
         return "leader epoch " + batch.leaderEpoch() + " stands where " + epoch.getAsInt() + " is due";
     }
 
-    /** The last batch must not reach into the next segment. */
+    /** Checks that the last batch does not overlap the next segment. */
     private @Nullable Damage successor(int from) {
         LogSegment next = state.segments().higher(segment.baseOffset());
         return next == null || expected <= next.baseOffset() || previousPosition < from

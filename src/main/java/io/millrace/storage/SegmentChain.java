@@ -13,10 +13,10 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * Looks for holes between the segments of a log, as a deleted or cut file leaves them.
+ * Detects offset gaps between the segments of a log, as left by a deleted or truncated file.
  *
- * <p>Confined to the loading worker. A sealed segment is looked at near its end only, and its files are closed again, so that a
- * node with many of them starts soon and keeps nothing open.
+ * <p>Confined to the loading worker. It reads only the tail of each sealed segment and closes the files again, so that
+ * a broker with many segments starts quickly and keeps none open.
  */
 final class SegmentChain {
     private static final int INDEX_ENTRY_BYTES = 8;
@@ -30,11 +30,11 @@ final class SegmentChain {
     }
 
     /**
-     * The first offset that is missing between two segments; empty where each ends where the next begins. In a log that was
-     * compacted that need not be a fault.
+     * Returns the first offset that is missing between two segments, or empty if they are contiguous. In a compacted
+     * log a gap is not necessarily a fault.
      *
      * @param segments in offset order, none of them in use
-     * @param upTo segments that begin behind it are not looked at
+     * @param upTo segments that start after this offset are not checked
      */
     OptionalLong firstMissing(List<LogSegment> segments, long upTo) throws IOException {
         for (int i = 0; i + 1 < segments.size(); i++) {
@@ -51,7 +51,7 @@ final class SegmentChain {
         return OptionalLong.empty();
     }
 
-    /** Offset behind the last batch; empty where the bytes near the end are no batches. */
+    /** Returns the offset after the last batch, or empty if the tail does not parse as batches. */
     private OptionalLong endOf(LogSegment segment) throws IOException {
         SegmentFile records = new SegmentFile(
                 environment.opener(),
@@ -69,7 +69,7 @@ final class SegmentChain {
         }
     }
 
-    /** Position of a batch near the end, out of the last entry of the index file; 0 where there is none to go by. */
+    /** Returns the position in the last entry of the offset index, or 0 if there is no usable entry. */
     private static int lastIndexedPosition(LogSegment segment) throws IOException {
         Path file = segment.indexes().paths().get(0);
         if (!Files.exists(file)) {

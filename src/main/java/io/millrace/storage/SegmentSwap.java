@@ -14,10 +14,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The part of a log that compaction works on: which segments it may take, and how its output takes their place.
+ * The log cleaner's access to a log: selects the cleanable segments and swaps in the cleaned output.
  *
- * <p>Owned by the partition's context, except {@link #begin}. A crash at any point leaves either the sources or the whole
- * output: the output is on the disk before it is named {@code .swap}, and a {@code .swap} is finished at the next start.
+ * <p>Owned by the partition's context, except for {@link #begin}. A crash at any point leaves either the source
+ * segments or the complete output: the output is fsynced before it is renamed to {@code .swap}, and startup completes
+ * any pending swap.
  */
 public final class SegmentSwap {
     private static final Logger LOG = LoggerFactory.getLogger(SegmentSwap.class);
@@ -28,7 +29,9 @@ public final class SegmentSwap {
         this.state = state;
     }
 
-    /** Sealed segments wholly before the segments of {@code stable} and of the flushed end, oldest first. */
+    /**
+     * Returns the sealed segments that precede the segments of both {@code stable} and the flushed end, oldest first.
+     */
     public List<CleanableSegment> cleanable(LogPosition stable) {
         long bound = Math.min(stable.segmentBaseOffset(), state.flushedEnd().segmentBaseOffset());
         List<LogSegment> all = state.segments().list();
@@ -40,12 +43,12 @@ public final class SegmentSwap {
         return cleanable;
     }
 
-    /** Where each known producer wrote last, which compaction must not make the log forget. */
+    /** Returns the last write of each known producer, which compaction must retain. */
     public LastWrites lastWrites() {
         return state.producers().lastWrites();
     }
 
-    /** An empty output for {@code sources}. Any thread. */
+    /** Creates an empty output segment for {@code sources}. Any thread. */
     public CleanedSegment begin(List<CleanableSegment> sources) throws IOException {
         long baseOffset = sources.get(0).baseOffset();
         Path directory = state.directory();
@@ -58,7 +61,7 @@ public final class SegmentSwap {
                 baseOffset,
                 state.config().segmentIndexBytes(),
                 state.config().indexIntervalBytes());
-        indexes.deleteIfExists(); // Of an attempt that failed.
+        indexes.deleteIfExists(); // Left by a failed attempt.
         records.create();
         LogSegment segment =
                 new LogSegment(baseOffset, records, indexes, state.config().indexIntervalBytes(), state.nowMs());
@@ -67,9 +70,9 @@ public final class SegmentSwap {
     }
 
     /**
-     * Puts a finished output in the place of its sources.
+     * Replaces the source segments with a finished output.
      *
-     * @return false when a source is gone (retention, truncation): then the output is discarded
+     * @return false if a source was deleted by retention or truncation, in which case the output is discarded
      */
     public boolean replace(CleanedSegment cleaned) throws IOException {
         state.failIfClosed();

@@ -9,31 +9,36 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * When a log has space prepared for its appends, and how much: one that is forced often has what it takes in two seconds, any other none,
- * and none has any on a disk that runs short. What is not used is given back soon.
+ * Decides when and how much space to preallocate for a log. A frequently fsynced log gets two seconds' worth of
+ * appends. Other logs get none, nor does any log on a disk that is low on space. Unused space is released promptly.
  *
- * <p>Owned by the partition's context; only the work travels, one piece at a time.
+ * <p>Owned by the partition's context; only the preallocation tasks cross threads, one at a time.
  */
 final class SpaceAhead {
     private static final Logger LOG = LoggerFactory.getLogger(SpaceAhead.class);
 
-    /** Forces and bytes are counted over so long at least. */
+    /** The minimum window over which fsyncs and bytes are counted. */
     private static final long COUNT_NANOS = 250_000_000;
 
-    /** Forces within that time from which zeros cost less than the journal does. */
+    /** The number of fsyncs per window from which writing zeros is cheaper than file system journal commits. */
     private static final int OFTEN = 5;
 
-    /** A force of more than this is dear for its bytes, which zeros would double, and not for the journal. */
+    /**
+     * The cost of a larger fsync is dominated by its data, which preallocation would double, rather than by the
+     * journal.
+     */
     private static final long LARGE_FORCE_BYTES = 32 << 10;
 
-    /** Not less: while space is prepared, forces have the journal to wait for as well. */
+    /** Steps are large because fsyncs also wait for the file system journal while space is being preallocated. */
     private static final int STEP_BYTES_MIN = 1 << 20;
 
     private static final int STEP_BYTES_MAX = 8 << 20;
 
     private static final long IDLE_NANOS = 5_000_000_000L;
 
-    /** After a failure; a file system that cannot do this will not learn it, and a full disk is not emptied at once. */
+    /**
+     * The backoff after a failure. It is long because neither an unsupported file system nor a full disk changes soon.
+     */
     private static final long PAUSE_NANOS = 60_000_000_000L;
 
     private final LogState state;
@@ -41,7 +46,7 @@ final class SpaceAhead {
     private int forces;
     private long bytes;
 
-    /** What the last count calls for; 0 for nothing. */
+    /** The preallocation step derived from the last window, or 0 for none. */
     private int stepBytes;
 
     /** This log's share of the broker's {@link PreallocationBudget}: at least what is preallocated. */
@@ -76,7 +81,10 @@ final class SpaceAhead {
         }
     }
 
-    /** What is to be done now, on any thread that may wait for the disk; it fails for nobody. */
+    /**
+     * Returns the preallocation task that is due, if any. It may run on any thread that can block on disk I/O, and its
+     * failure affects no request.
+     */
     Optional<Runnable> due() {
         SegmentFile records = state.segments().active().records();
         if (stepBytes == 0
@@ -89,7 +97,7 @@ final class SpaceAhead {
         long target =
                 Math.min((long) records.sizeBytes() + stepBytes, state.config().segmentBytes());
         if (target - records.sizeBytes() < STEP_BYTES_MIN) {
-            return Optional.empty(); // The next segment is near.
+            return Optional.empty(); // The segment is about to roll.
         }
         if (!reserve(stepBytes)) {
             return Optional.empty();
@@ -134,7 +142,9 @@ final class SpaceAhead {
         }
     }
 
-    /** Gives back what a log has that is not forced often any more. Owner, from time to time. */
+    /**
+     * Releases the preallocated space of a log that is no longer fsynced frequently. Called periodically by the owner.
+     */
     void giveBack() throws IOException {
         SegmentFile records = state.segments().active().records();
         if (!underWay

@@ -14,16 +14,16 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 
-/** Copies the end of a log into a file beside its segments, which no start takes for one of them. Stateless. */
+/** Copies the tail of a log to a file in its directory, named so that it is never loaded as a segment. Stateless. */
 final class TailCopy {
     private static final int PIECE_BYTES = 1 << 20;
 
     private TailCopy() {}
 
     /**
-     * Writes the batches from an offset on; on the disk when this returns.
+     * Writes the batches from an offset on. The file is durable on return.
      *
-     * @param name beginning of the file's name, before the offset
+     * @param name the prefix of the file name, which the offset follows
      */
     static Path write(PartitionLog log, String name, long fromOffset, FileOpener opener) throws IOException {
         Path file = log.directory().resolve(name + '-' + fromOffset + LogFiles.RECORDS);
@@ -46,7 +46,7 @@ final class TailCopy {
                         whole += batch.sizeBytes();
                     }
                     if (next <= before) {
-                        break; // What follows was compacted away.
+                        break; // The rest was removed by compaction.
                     }
                     bytes.limit(whole);
                     while (bytes.hasRemaining()) {

@@ -7,30 +7,30 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
- * Tells what a power cut leaves of batches whose force had not returned from batches that the disk has damaged. A force brings all sectors of
- * a batch to the disk, and the length of its file: where some are missing, nothing from there on was acknowledged, and a replica that has to
- * cut it off lacks nothing that others could have.
+ * Distinguishes a torn write, which a power failure leaves of unsynced batches, from disk corruption. An fsync persists
+ * all sectors of a batch and the file length. If sectors are missing, nothing from that point on was acknowledged, so a
+ * replica that truncates there loses no committed records.
  *
- * <p>Sectors are missing where zeros stand before more data, and where the data ends before its last batch does. A damaged batch passes
- * for that only if it holds {@value #SECTOR_BYTES} zeros of its own in the place of a sector. Stateless.
+ * <p>Sectors count as missing if zeros precede more data, or if the data ends inside the last batch. A corrupt batch is
+ * mistaken for a torn one only if it contains a sector-aligned run of {@value #SECTOR_BYTES} zeros. Stateless.
  */
 final class UnforcedEnd {
     private static final int SECTOR_BYTES = 512;
-    /** The system makes a file longer by the whole pages that it has written. */
+    /** The kernel extends a file by the whole pages that it has written back. */
     private static final int PAGE_BYTES = 4096;
 
     private static final int MAGIC = 2;
     private static final int CHUNK_BYTES = 1 << 16;
 
-    /** More than that is never under way to the disk in one log. */
+    /** A log never has more unsynced data than this. */
     private static final int UNDER_WAY_BYTES = 64 << 20;
 
     private UnforcedEnd() {}
 
     /**
-     * Whether parts of what begins at a position of the last segment have never been on the disk.
+     * Returns whether parts of the data from a position in the last segment never reached the disk.
      *
-     * @param nextOffset the first offset that can stand there
+     * @param nextOffset the lowest offset that can be at that position
      */
     static boolean isAt(SegmentFile records, int position, long nextOffset) throws IOException {
         int dataEnd = position;
@@ -48,7 +48,7 @@ final class UnforcedEnd {
                     }
                     dataEnd = from + count;
                 } else {
-                    gap |= count >= RecordBatch.HEADER_BYTES; // Fewer zeros may be a record's own.
+                    gap |= count >= RecordBatch.HEADER_BYTES; // A shorter run of zeros may be record data.
                 }
             }
         }
@@ -67,7 +67,10 @@ final class UnforcedEnd {
         return zero;
     }
 
-    /** Whether the last batch is longer than the data; not where its length is what is damaged, and others follow. */
+    /**
+     * Returns whether the last batch extends past the data. False if its length field is corrupt and other batches
+     * follow.
+     */
     private static boolean endsEarly(SegmentFile records, int position, int dataEnd, long nextOffset)
             throws IOException {
         int left = dataEnd - position;

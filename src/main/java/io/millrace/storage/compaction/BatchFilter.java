@@ -10,23 +10,24 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What of a batch survives compaction, by Kafka's rules. A record stays when it is the last of its key up to the end of
- * the round; a tombstone stays {@code delete.retention.ms} longer, counted from the round that first saw it as the last
- * (the delete horizon, KIP-534); so does a marker once its transaction's records are gone.
+ * Decides which records of a batch survive compaction, following Kafka's rules. A record is retained if it is the
+ * latest for its key up to the end of the round. A tombstone is retained for {@code delete.retention.ms} after the
+ * round that first found it to be the latest (the delete horizon, KIP-534). The same applies to a marker once its
+ * transaction's records are gone.
  *
- * <p>Confined to the worker that cleans; walks the log in offset order. Offsets never change: a batch keeps its first and
- * last offset however few records are left in it.
+ * <p>Confined to the cleaner thread, which passes batches in offset order. Offsets never change: a batch keeps its base
+ * and last offset however few records remain.
  */
 final class BatchFilter {
     /**
-     * Settings of one round. Immutable.
+     * The parameters of one compaction round. Immutable.
      *
-     * @param lastWrites per producer the batch that must stay, even empty, so that its sequence or epoch is not forgotten
-     * @param endOffset where the round ends (exclusive): the batch that ends there stays, even empty
-     * @param heldByAll where tombstones and markers begin that some replica may not have
+     * @param lastWrites each producer's last batch, which is retained even if empty to preserve its sequence or epoch
+     * @param endOffset the end of the round (exclusive); the batch that ends there is retained even if empty
+     * @param heldByAll tombstones and markers from this offset on may be missing on some replica
      */
     record Round(LastWrites lastWrites, long endOffset, long heldByAll, long deleteRetentionMs, long nowMs) {
-        /** Whether what is deleted, or ended, at an offset is known to everybody who needs to know. */
+        /** Returns whether the tombstone or marker at an offset is no longer needed by any consumer or replica. */
         boolean isOver(RecordBatch batch, long offset) {
             return batch.hasDeleteHorizon() && batch.deleteHorizonMs() <= nowMs && offset < heldByAll;
         }
@@ -40,7 +41,7 @@ final class BatchFilter {
         this.round = round;
     }
 
-    /** What stays of {@code batch}; null for nothing. */
+    /** Returns the retained part of {@code batch}, or null if nothing is retained. */
     @Nullable
     ByteBuffer filter(RecordBatch batch, TransactionTracker transactions) throws CorruptRecordException {
         if (batch.isControl()) {

@@ -7,11 +7,11 @@ import io.millrace.storage.producer.LastWrites;
 import java.util.List;
 
 /**
- * What one compaction of a log is to do, as its owner saw the log. Immutable.
+ * The plan for one compaction of a log, based on the owner's view of the log. Immutable.
  *
- * @param segments sealed segments from the log's start on, oldest first
- * @param firstDirtyOffset where the part begins that no compaction has seen
- * @param heldByAll deletions and ends of transactions at and behind it stay: some replica may not know of them
+ * @param segments the sealed segments from the log start, oldest first
+ * @param firstDirtyOffset the first offset that has never been compacted
+ * @param heldByAll tombstones and markers at or after this offset are retained, because some replica may not have them
  */
 public record CleaningPlan(
         PartitionLog log,
@@ -21,7 +21,7 @@ public record CleaningPlan(
         long heldByAll,
         TopicConfig config,
         long nowMs) {
-    /** Where the part that may be compacted ends (exclusive). */
+    /** Returns the end of the cleanable range (exclusive). */
     long endOffset() {
         return segments.get(segments.size() - 1).endOffset();
     }

@@ -11,16 +11,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** When a log is worth compacting, by Kafka's rules. Owned by the partition's context, which asks. */
+/** Decides when a log should be compacted, following Kafka's rules. Called on the partition's context. */
 public final class CleaningPolicy {
     private CleaningPolicy() {}
 
     /**
-     * Decides whether to compact {@code log} now, and which part.
+     * Decides whether to compact {@code log} now, and which range.
      *
-     * @param checkpoint first offset that has not been compacted, as far as is known
-     * @param stable last stable offset: nothing at or behind its segment is touched
-     * @return empty when compaction is off, or too little is dirty
+     * @param checkpoint the first dirty offset, if known
+     * @param stable the last stable offset; its segment and all later ones are left alone
+     * @return empty if compaction is disabled or too little of the log is dirty
      */
     public static Optional<CleaningPlan> plan(PartitionLog log, OptionalLong checkpoint, LogPosition stable, long nowMs)
             throws IOException, CorruptRecordException {
@@ -50,7 +50,7 @@ public final class CleaningPolicy {
                 : Optional.empty();
     }
 
-    /** A checkpoint outside the log (of an earlier topic, or before a truncation) counts for nothing. */
+    /** Ignores a checkpoint outside the log, which belongs to an earlier topic or predates a truncation. */
     private static long firstDirtyOffset(PartitionLog log, OptionalLong checkpoint, List<CleanableSegment> sealed) {
         long logStart = log.logStartOffset();
         long end = sealed.isEmpty() ? logStart : sealed.get(sealed.size() - 1).endOffset();
@@ -58,7 +58,7 @@ public final class CleaningPolicy {
         return offset < logStart || offset > Math.max(end, logStart) ? logStart : offset;
     }
 
-    /** Cuts off the dirty segments from the first one that min.compaction.lag.ms protects. */
+    /** Excludes the dirty segments from the first one that min.compaction.lag.ms protects. */
     private static List<CleanableSegment> withoutYoung(
             List<CleanableSegment> sealed, long firstDirtyOffset, TopicConfig config, long nowMs) throws IOException {
         if (config.minCompactionLagMs() <= 0) {

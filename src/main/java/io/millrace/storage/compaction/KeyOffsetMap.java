@@ -8,14 +8,15 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
 /**
- * The last offset of each key in the dirty part of a log, by a digest of the key: 24 bytes a key, whatever its length.
+ * Maps each key in the dirty part of a log to its latest offset. Keys are stored as digests, so an entry takes 24 bytes
+ * regardless of key length.
  *
- * <p>Confined to the worker that cleans. Open addressing with linear probing; never grows, so that its memory is what the
- * caller gave it. The digest is the first half of SHA-256: no two keys share it, not even keys made to.
+ * <p>Confined to the cleaner thread. Uses open addressing with linear probing and never grows beyond the size that the
+ * caller chose. The digest is the first half of SHA-256, so collisions are infeasible even for crafted keys.
  */
 final class KeyOffsetMap {
     static final int SLOT_BYTES = 24;
-    /** Where probing is still short. */
+    /** Keeps probe sequences short. */
     private static final double MAX_LOAD = 0.9;
 
     private static final int LONGS_PER_SLOT = 3;
@@ -31,7 +32,7 @@ final class KeyOffsetMap {
     private int size;
     private long latestOffset = NO_OFFSET;
 
-    /** A map of at most {@code maxBytes} that can be filled to nine tenths. */
+    /** Creates a map of at most {@code maxBytes}, with a maximum load factor of 0.9. */
     KeyOffsetMap(long maxBytes) {
         long count = Math.min(maxBytes / SLOT_BYTES, Integer.MAX_VALUE / LONGS_PER_SLOT);
         Invariants.check(count >= 2, "%d bytes hold no keys", maxBytes);
@@ -51,13 +52,13 @@ final class KeyOffsetMap {
     }
 
     /**
-     * Notes that {@code key} is at {@code offset}; offsets come in ascending order.
+     * Records that {@code key} occurs at {@code offset}. Offsets must be ascending.
      *
-     * @return false when the key is new and there is no place for it
+     * @return false if the key is new and the map is full
      */
     boolean put(ByteBuffer key, long offset) {
         int at = find(key);
-        // Offsets are kept plus one, so that 0 stands for an empty slot.
+        // Offsets are stored plus one, so that 0 marks an empty slot.
         if (slots[at + 2] == 0) {
             if (size == maxKeys) {
                 return false;

@@ -14,28 +14,30 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /**
- * Compacts a log: learns the last offset of each key in its dirty part, then copies what survives into new segments.
+ * Compacts a log: maps each key in the dirty part to its latest offset, then copies the retained records into new
+ * segments.
  *
- * <p>In three steps, because a log belongs to its owner: {@link CleaningPolicy#plan} there, {@link #clean} on any worker,
- * {@link #install} on the owner again. Holds one map of keys and one batch in memory. Confined to its worker.
+ * <p>Only the owner may modify a log, so there are three steps: {@link CleaningPolicy#plan} on the owner, {@link
+ * #clean} on any worker, and {@link #install} on the owner again. Holds one offset map and one batch in memory.
+ * Confined to its worker.
  */
 public final class LogCleaner {
     private final long mapBytes;
     private final BooleanSupplier stopping;
 
     /**
-     * Makes a cleaner of one log after the other.
+     * Creates a cleaner that compacts one log at a time.
      *
-     * @param mapBytes upper bound of the key map ({@code log.cleaner.dedupe.buffer.size}); when a log has more keys, a round
-     *     ends early and the next goes on there
-     * @param stopping asked before each batch; once it is true the work ends with {@link Stopped}
+     * @param mapBytes the maximum size of the offset map ({@code log.cleaner.dedupe.buffer.size}); if a log has more
+     *     keys, the round ends early and the next one resumes there
+     * @param stopping polled before each batch; once it is true, the work ends with {@link Stopped}
      */
     public LogCleaner(long mapBytes, BooleanSupplier stopping) {
         this.mapBytes = mapBytes;
         this.stopping = stopping;
     }
 
-    /** The work was called off; its files are gone, and nothing that a reader sees has changed. */
+    /** The compaction was aborted. Its files are deleted, and readers see no change. */
     public static final class Stopped extends IOException {
         private static final long serialVersionUID = 1L;
 
@@ -51,13 +53,13 @@ public final class LogCleaner {
     }
 
     /**
-     * New segments that wait to take the place of their sources. Confined to whoever holds it.
+     * Cleaned segments that are ready to replace their sources. Confined to one thread at a time.
      *
-     * @param firstDirtyOffset where the next round begins, once all are installed
+     * @param firstDirtyOffset where the next round starts once all are installed
      */
     public record Cleaned(List<CleanedSegment> segments, long firstDirtyOffset) {}
 
-    /** Does the work of a plan; reads and writes files, changes nothing that a reader sees. */
+    /** Executes a plan. Reads and writes files, but changes nothing that readers see. */
     public Cleaned clean(CleaningPlan plan) throws IOException, CorruptRecordException {
         long dirtyCount = plan.endOffset() - plan.firstDirtyOffset();
         KeyOffsetMap map = new KeyOffsetMap(Math.min(mapBytes, KeyOffsetMap.bytesFor(dirtyCount)));
@@ -96,7 +98,7 @@ public final class LogCleaner {
         }
     }
 
-    /** False when the map is full: then the round ends before this batch. */
+    /** Returns false if the map is full, in which case the round ends before this batch. */
     private static boolean learn(RecordBatch batch, TransactionTracker transactions, KeyOffsetMap map)
             throws CorruptRecordException {
         if (batch.isControl()) {
@@ -163,7 +165,7 @@ public final class LogCleaner {
         return true;
     }
 
-    /** Segments up to {@code endOffset}, together as long as they cannot be more than one segment. */
+    /** Groups the segments up to {@code endOffset} so that each group fits in one segment. */
     private static List<List<CleanableSegment>> groups(CleaningPlan plan, long endOffset) {
         List<List<CleanableSegment>> groups = new ArrayList<>();
         List<CleanableSegment> group = new ArrayList<>();
@@ -196,9 +198,10 @@ public final class LogCleaner {
     }
 
     /**
-     * Puts the new segments in place; called by the log's owner.
+     * Swaps in the cleaned segments. Called by the log's owner.
      *
-     * @return false when a source was gone meanwhile: the log is sound, and the next round begins where this one did
+     * @return false if a source was deleted in the meantime; the log is intact, and the next round starts where this
+     *     one did
      */
     public static boolean install(PartitionLog log, Cleaned cleaned) throws IOException {
         boolean all = true;

@@ -17,15 +17,15 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which batches belong to aborted transactions, and which markers have lost their transaction's records, told in one
- * walk through a log in offset order. Confined to the worker that cleans.
+ * Identifies aborted batches, and markers whose transactions have no records left, during one pass over a log in offset
+ * order. Confined to the cleaner thread.
  */
 final class TransactionTracker {
-    /** Aborted transactions not begun yet, by their first offset. */
+    /** Aborted transactions that have not been reached yet, ordered by first offset. */
     private final Deque<AbortedTransaction> ahead = new ArrayDeque<>();
 
     private final Map<Long, OpenAbort> openAborts = new HashMap<>();
-    /** Producers that have shown records of a transaction that commits. */
+    /** Producers for which records of a committed transaction have been seen. */
     private final Set<Long> openCommits = new HashSet<>();
 
     private @Nullable AbortedTransaction endedAbort;
@@ -53,7 +53,7 @@ final class TransactionTracker {
         }
     }
 
-    /** Notes a batch of records; true when it belongs to an aborted transaction. */
+    /** Tracks a data batch and returns whether it belongs to an aborted transaction. */
     boolean isAborted(RecordBatch batch) {
         advanceTo(batch.lastOffset());
         if (!batch.isTransactional()) {
@@ -68,7 +68,7 @@ final class TransactionTracker {
         return true;
     }
 
-    /** Notes a control batch; true when its transaction has no records left before it, so that it says nothing any more. */
+    /** Tracks a control batch and returns whether it is obsolete because its transaction has no records left. */
     boolean isOfNothing(RecordBatch batch) throws CorruptRecordException {
         advanceTo(batch.lastOffset());
         if (batch.recordCount() == 0) {
@@ -79,7 +79,7 @@ final class TransactionTracker {
             marker = reader.next() ? ControlRecord.parse(reader.key(), reader.value()) : Optional.empty();
         }
         if (marker.isEmpty()) {
-            return false; // Of a kind that is not ours to judge.
+            return false; // Not a transaction marker, so it is retained.
         }
         if (marker.get().type() == ControlRecord.Type.COMMIT) {
             return !openCommits.remove(batch.producerId());
@@ -92,7 +92,7 @@ final class TransactionTracker {
         return false;
     }
 
-    /** The aborted transaction that the last batch ended and of which records were still there; null for other batches. */
+    /** Returns the aborted transaction that the last batch ended, if it still had records; otherwise null. */
     @Nullable
     AbortedTransaction endedAbort() {
         return endedAbort;

@@ -13,10 +13,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * How far each log of one directory has been compacted: the file {@code cleaner-offset-checkpoint}. Losing it costs a
- * compaction of what was clean, nothing else.
+ * The {@code cleaner-offset-checkpoint} file, which stores the first dirty offset of each log in a directory. Losing it
+ * only causes clean data to be compacted again.
  *
- * <p>Confined to the worker that cleans the directory's logs.
+ * <p>Confined to the thread that cleans the directory's logs.
  */
 public final class CleanerCheckpoint {
     private static final Logger LOG = LoggerFactory.getLogger(CleanerCheckpoint.class);
@@ -29,10 +29,10 @@ public final class CleanerCheckpoint {
         this.offsets = offsets;
     }
 
-    /** Reads the file in {@code logDirectory}; a missing or damaged one knows of no log. */
+    /** Reads the file in {@code logDirectory}. A missing or corrupt file is treated as empty. */
     public static CleanerCheckpoint load(Path logDirectory) throws IOException {
         Path file = logDirectory.resolve(CheckpointFile.CLEANER_OFFSET);
-        if (Files.exists(file) && Files.size(file) == 0) { // As a Kafka leaves it that has compacted nothing.
+        if (Files.exists(file) && Files.size(file) == 0) { // Left by a Kafka broker that has compacted nothing.
             return new CleanerCheckpoint(file, new HashMap<>());
         }
         try {
@@ -49,18 +49,18 @@ public final class CleanerCheckpoint {
         return offset == null ? OptionalLong.empty() : OptionalLong.of(offset);
     }
 
-    /** Every log that was compacted; a copy. */
+    /** Returns a copy of the set of partitions that have been compacted. */
     Set<TopicPartition> partitions() {
         return Set.copyOf(offsets.keySet());
     }
 
-    /** Notes that everything before {@code firstDirtyOffset} is compacted; on the disk afterwards. */
+    /** Durably records that everything before {@code firstDirtyOffset} is compacted. */
     public void advance(TopicPartition partition, long firstDirtyOffset) throws IOException {
         offsets.put(partition, firstDirtyOffset);
         CheckpointFile.writeOffsets(file, offsets);
     }
 
-    /** Forgets all logs but these, because the others were deleted, moved away, or are not compacted any more. */
+    /** Removes the entries of all other logs, which were deleted or moved, or are no longer compacted. */
     public void retain(Set<TopicPartition> partitions) throws IOException {
         if (offsets.keySet().retainAll(partitions)) {
             CheckpointFile.writeOffsets(file, offsets);

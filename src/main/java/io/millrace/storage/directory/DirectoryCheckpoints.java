@@ -12,8 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What the checkpoint files of one log directory say of its logs: up to where they are on the disk, where they start when that is not
- * 0, and how much of them is committed. Filled by one thread, then read only.
+ * The content of one log directory's checkpoint files: each log's recovery point, log start offset (unless 0) and high
+ * watermark. Populated by one thread, then read-only.
  */
 final class DirectoryCheckpoints {
     private static final Logger LOG = LoggerFactory.getLogger(DirectoryCheckpoints.class);
@@ -35,7 +35,7 @@ final class DirectoryCheckpoints {
         this.highWatermarks = highWatermarks;
     }
 
-    /** Reads the files in {@code directory}; one that is damaged says nothing. */
+    /** Reads the files in {@code directory}. A corrupt file is treated as empty. */
     static DirectoryCheckpoints read(Path directory) throws IOException {
         return new DirectoryCheckpoints(
                 read(directory, CheckpointFile.RECOVERY_POINT, "every log is read whole"),
@@ -52,7 +52,7 @@ final class DirectoryCheckpoints {
         }
     }
 
-    /** Writes the files of which {@code before} says something else. */
+    /** Writes the files whose content differs from {@code before}. */
     void write(Path directory, DirectoryCheckpoints before) throws IOException {
         write(directory, CheckpointFile.RECOVERY_POINT, recoveryPoints, before.recoveryPoints);
         write(directory, CheckpointFile.LOG_START_OFFSET, logStartOffsets, before.logStartOffsets);
@@ -67,7 +67,7 @@ final class DirectoryCheckpoints {
         }
     }
 
-    /** What these say, but for where some logs start, which is what they say themselves. */
+    /** Returns a copy with the current log start offsets of {@code logs}. */
     DirectoryCheckpoints withStartsOf(Collection<PartitionLog> logs) {
         DirectoryCheckpoints next =
                 new DirectoryCheckpoints(recoveryPoints, new HashMap<>(logStartOffsets), highWatermarks);
@@ -79,7 +79,7 @@ final class DirectoryCheckpoints {
         put(log.topicPartition(), log.takeRecoveryPoint(), log.logStartOffset(), log.highWatermark());
     }
 
-    /** Takes over what {@code known} says of a partition. */
+    /** Copies a partition's entries from {@code known}. */
     void keep(TopicPartition partition, DirectoryCheckpoints known) {
         put(partition, known.recoveryPoint(partition), known.logStartOffset(partition), known.highWatermark(partition));
     }

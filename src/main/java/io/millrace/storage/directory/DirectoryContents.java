@@ -9,17 +9,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What log directories say of themselves, read without locking or changing them: a node that joins a cluster tells it before
- * it opens them. Immutable.
+ * The identity and shutdown state of the log directories, read without locking or modifying them. A broker reports
+ * these when it joins a cluster, before it opens the directories. Immutable.
  *
- * @param clusterId empty when no directory was ever used
- * @param stoppedCleanly whether every directory that was used has its marker of a clean stop
+ * @param clusterId empty if no directory was ever used
+ * @param stoppedCleanly whether every used directory has a clean-shutdown marker
  */
 public record DirectoryContents(Optional<String> clusterId, boolean stoppedCleanly) {
     /**
-     * Looks at the directories of {@code log.dirs}; those that cannot be read are left to the opening.
+     * Inspects the directories of {@code log.dirs}. Unreadable ones are skipped and handled when they are opened.
      *
-     * @throws StorageException one holds another node's data, or two hold data of different clusters
+     * @throws StorageException if a directory holds another broker's data, or two belong to different clusters
      */
     public static DirectoryContents look(List<Path> paths, int nodeId) throws StorageException {
         List<Path> used = new ArrayList<>();
@@ -35,9 +35,9 @@ public record DirectoryContents(Optional<String> clusterId, boolean stoppedClean
     }
 
     /**
-     * Makes sure that no process uses directories that a broker has used; their lock is free again afterwards.
+     * Checks that no process holds the lock of a previously used log directory. The locks are released on return.
      *
-     * @throws StorageException one is in use
+     * @throws StorageException if a directory is in use
      */
     public static void requireUnused(List<Path> paths) throws IOException {
         for (Path path : paths) {

@@ -10,14 +10,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The directories of {@code log.dirs} as they were found at start: those this process locked, and those it cannot use.
- * Immutable; the locked ones must be closed.
+ * The result of opening {@code log.dirs} at startup: the directories that this process locked, and the offline ones.
+ * Immutable; the locked directories must be closed.
  */
 record DirectoryOpening(List<Path> configured, List<LogDirectory> online, List<LogManager.LogDirState> offline)
         implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DirectoryOpening.class);
 
-    /** Locks what can be locked; fails when another process holds one, or when none is left. */
+    /** Locks all usable directories. Fails if another process holds one, or if none is usable. */
     static DirectoryOpening open(List<Path> paths) throws StorageException {
         List<Path> configured = paths.stream()
                 .map(Path::toAbsolutePath)

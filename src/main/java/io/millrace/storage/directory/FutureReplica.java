@@ -29,20 +29,20 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
 /**
- * A copy in the making of a log that moves to another log directory, in {@code <topic>-<n>.<id>-future} as Kafka names it:
- * the same segments, byte for byte.
+ * The growing copy of a log that is moving to another log directory. As in Kafka, its directory is named {@code
+ * <topic>-<n>.<id>-future}. Its segments are byte-identical to the source's.
  *
- * <p>Confined to one worker while it {@link #follow}s the log, then to the partition's owner for its last step; progress and
- * cancellation are for any thread. Invariant: the copy holds no byte that the log does not count as written.
+ * <p>Confined to one worker during {@link #follow}, then to the partition's owner for the final step. Any thread may
+ * query progress or cancel. Invariant: the copy holds only bytes that the log has published.
  */
 public final class FutureReplica {
-    /** File that names the partition from the beginning, for a start after which the move is to go on. */
+    /** Holds the partition's name from the start of the move, so that the move can be resumed after a restart. */
     static final String PARTITION_FILE = "millrace-move";
 
-    /** File that says that the copy lacks nothing, and names the partition, of which the directory's name may be cut. */
+    /** Marks the copy as complete. It holds the partition's name, which may be truncated in the directory name. */
     static final String COMPLETE_FILE = "millrace-move-complete";
 
-    /** What the owner may copy in its last step, while appends wait. */
+    /** The most that the owner may copy in the final step, during which appends wait. */
     private static final long LAST_STEP_BYTES = 4 << 20;
 
     private static final long CHUNK_BYTES = 8 << 20;
@@ -57,10 +57,10 @@ public final class FutureReplica {
     private volatile boolean cancelled;
     private volatile boolean complete;
 
-    /** How much of which segment is copied. */
+    /** The copy progress of one segment. */
     private record CopiedSegment(LogSegment source, int bytes, boolean withCompanions) {}
 
-    /** Begins an empty copy; makes the directory. */
+    /** Creates an empty copy and its directory. */
     FutureReplica(PartitionLog log, LogDirectory target, Path directory) throws IOException {
         this.log = log;
         this.target = target;
@@ -93,12 +93,12 @@ public final class FutureReplica {
         return copiedBytes.get();
     }
 
-    /** Offset up to which the copy has the log. Any thread. */
+    /** Returns the offset up to which the log has been copied. Any thread. */
     public long endOffset() {
         return endOffset;
     }
 
-    /** Makes the copying end soon. Any thread. */
+    /** Requests that copying stop. Any thread. */
     public void cancel() {
         cancelled = true;
     }
@@ -107,7 +107,7 @@ public final class FutureReplica {
         return cancelled;
     }
 
-    /** Whether a start after a crash would go on with the copy. Any thread. */
+    /** Returns whether the copy is complete, so that crash recovery could switch to it. Any thread. */
     boolean isComplete() {
         return complete;
     }
@@ -120,16 +120,16 @@ public final class FutureReplica {
         return directory;
     }
 
-    /** Whether so little is missing that the owner may copy it. */
+    /** Returns whether the remainder is small enough for the owner to copy. */
     boolean isNear() {
         return log.sizeBytes() - copiedBytes.get() <= LAST_STEP_BYTES;
     }
 
     /**
-     * Copies what has been published of the log since the last time, and forces it to the disk.
+     * Copies and fsyncs the data that the log has published since the last call.
      *
-     * @param maxBytes how much of it, at most
-     * @throws IOException one of the directories failed, or the copying was cancelled
+     * @param maxBytes the most to copy
+     * @throws IOException if either directory failed, or the move was canceled
      */
     public void follow(long maxBytes) throws IOException {
         failIfCancelled();
@@ -154,7 +154,7 @@ public final class FutureReplica {
         endOffset = logEnd.offset();
     }
 
-    /** On the owner's context: copies the rest with everything that belongs to it, and says that nothing is missing. */
+    /** Copies the remaining records and state files and marks the copy as complete. Runs on the owner's context. */
     void complete() throws IOException {
         LogState state = log.parts().state();
         if (state.truncations() != truncations) {
@@ -195,7 +195,7 @@ public final class FutureReplica {
         CopiedSegment known = copied.getOrDefault(segment.baseOffset(), new CopiedSegment(segment, 0, false));
         if (known.bytes() < limit || !copied.containsKey(segment.baseOffset())) {
             if (!segment.records().retain()) {
-                return; // Deleted meanwhile: the next time it is not in the list.
+                return; // Deleted concurrently; the next pass will not list it.
             }
             try {
                 append(segment, known.bytes(), limit);
@@ -240,7 +240,7 @@ public final class FutureReplica {
         }
     }
 
-    /** Indexes; where one is missing a later reader builds it again. */
+    /** Copies the indexes. A missing one is rebuilt by a later reader. */
     private void copyCompanions(LogSegment segment, CopiedSegment known) throws IOException {
         if (known.withCompanions()) {
             return;
@@ -255,7 +255,7 @@ public final class FutureReplica {
         copied.put(segment.baseOffset(), new CopiedSegment(segment, known.bytes(), true));
     }
 
-    /** Producer snapshots, leader epochs, the topic's id. */
+    /** Copies the producer snapshots, the leader epochs and the topic ID. */
     private void copyState(Path home) throws IOException {
         try (Stream<Path> files = Files.list(home)) {
             for (Path file : files.toList()) {

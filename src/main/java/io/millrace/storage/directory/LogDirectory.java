@@ -30,8 +30,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One directory of {@code log.dirs} while it is locked by this process: its identity, its partitions' directories, its
- * checkpoints and its clean-shutdown marker.
+ * One directory of {@code log.dirs} that this process has locked, with its identity, partition directories, checkpoints
+ * and clean-shutdown marker.
  *
  * <p>Confined to its {@link LogManager}, which lets one thread at a time write checkpoints.
  */
@@ -49,12 +49,14 @@ public final class LogDirectory implements AutoCloseable {
     private final FileLock lock;
     private final boolean stoppedCleanly;
     private final DirectoryCheckpoints found;
-    /** Partitions that compaction has worked on, here or in the Kafka that the directory comes from. */
+    /**
+     * Partitions that have been compacted, by this broker or by the Kafka broker that previously used the directory.
+     */
     private final Set<TopicPartition> compacted;
-    /** What the checkpoint files say, so that nothing is written when nothing changed. */
+    /** The current content of the checkpoint files, used to skip unchanged writes. */
     private volatile DirectoryCheckpoints written;
 
-    /** Partitions that live here, to spread new ones. */
+    /** The number of partitions in this directory, used to place new ones. */
     private final AtomicInteger partitionCount = new AtomicInteger();
 
     private LogDirectory(
@@ -74,11 +76,11 @@ public final class LogDirectory implements AutoCloseable {
     }
 
     /**
-     * Locks the directory, creating it where it is missing, and reads what it says of itself. The clean-shutdown marker
-     * is gone afterwards: from now on only a clean stop makes a new one.
+     * Locks the directory, creating it if necessary, and reads its state. Deletes the clean-shutdown marker, which only
+     * a clean shutdown recreates.
      *
-     * @throws StorageException another process holds it
-     * @throws IOException it cannot be used
+     * @throws StorageException if another process holds the lock
+     * @throws IOException if the directory is unusable
      */
     static LogDirectory open(Path path) throws IOException {
         Files.createDirectories(path);
@@ -110,7 +112,7 @@ public final class LogDirectory implements AutoCloseable {
                 + ". Stop it, or give this node another directory with log.dirs.");
     }
 
-    /** Whether another process holds the directory at this moment; one that was never used is not made. */
+    /** Returns whether another process holds the directory's lock. Does not create the directory. */
     static boolean isLocked(Path path) throws IOException {
         Path file = path.resolve(LOCK_FILE);
         if (!Files.exists(file)) {
@@ -154,7 +156,7 @@ public final class LogDirectory implements AutoCloseable {
                 compacted.contains(topicPartition));
     }
 
-    /** What the checkpoints said when the directory was opened. */
+    /** Returns the checkpoints as they were when the directory was opened. */
     DirectoryCheckpoints found() {
         return found;
     }
@@ -164,8 +166,8 @@ public final class LogDirectory implements AutoCloseable {
     }
 
     /**
-     * Removes partitions' directories whose making a crash cut short. They hold nothing, not even the id of their topic: one that is still
-     * there makes them anew, and one that is not must not come back by them.
+     * Removes partition directories whose creation was interrupted by a crash. They hold nothing, not even a topic ID.
+     * An existing topic recreates them, and a deleted topic must not be resurrected by them.
      */
     void removeUnmade() throws IOException {
         for (Path child : directories()) {
@@ -196,7 +198,10 @@ public final class LogDirectory implements AutoCloseable {
         return found;
     }
 
-    /** The metadata log of a Kafka that is taken over: none of our logs, and nothing that we may mend or write to. */
+    /**
+     * Returns whether this is the metadata log of an adopted Kafka directory, which must never be loaded, repaired or
+     * written.
+     */
     public static boolean isKafkasMetadata(Path partition) throws IOException {
         return partition.getFileName().toString().equals("__cluster_metadata-0")
                 && PartitionMetadataFile.read(partition)
@@ -211,7 +216,7 @@ public final class LogDirectory implements AutoCloseable {
                 .toList();
     }
 
-    /** Directories of copies that were in the making when the node stopped. */
+    /** Returns the directories of future replicas that were in progress when the broker stopped. */
     List<Path> futures() throws IOException {
         return directories().stream()
                 .filter(child ->
@@ -229,7 +234,7 @@ public final class LogDirectory implements AutoCloseable {
         return DELETED_NAME.matcher(name).matches() || FUTURE_NAME.matcher(name).matches();
     }
 
-    /** Partition that a directory of this name holds, when it is named for one. */
+    /** Parses a directory name. Returns empty if it is not a partition directory. */
     public static Optional<TopicPartition> parse(String name) {
         Matcher matcher = PARTITION_NAME.matcher(name);
         if (!matcher.matches() || isLeftover(name)) {
@@ -241,17 +246,20 @@ public final class LogDirectory implements AutoCloseable {
                 : Optional.of(new TopicPartition(matcher.group(1), (int) partition));
     }
 
-    /** Whether a checkpoint file still speaks of the partition, which matters when one of that name is made again. */
+    /**
+     * Returns whether a checkpoint file still has an entry for the partition, which matters when the partition is
+     * recreated.
+     */
     boolean remembers(TopicPartition topicPartition) {
         return written.contains(topicPartition);
     }
 
-    /** Name for the directory of a deleted partition, at most as long as a file name may be. */
+    /** Returns the directory name for a deleted partition, within the file name length limit. */
     static String deletedName(TopicPartition topicPartition, TopicId topicId) {
         return name(topicPartition, topicId.toString(), LogFiles.DELETED_DIRECTORY);
     }
 
-    /** Name for the directory of a copy that will be a partition; at most as long as a file name may be. */
+    /** Returns the directory name for a future replica, within the file name length limit. */
     static String futureName(TopicPartition topicPartition, String uniqueId) {
         return name(topicPartition, uniqueId, LogFiles.FUTURE_DIRECTORY);
     }
@@ -265,7 +273,7 @@ public final class LogDirectory implements AutoCloseable {
     /**
      * Writes the checkpoints that changed since they were last written.
      *
-     * @param logs those that live here, which hear what is written down of them
+     * @param logs the logs in this directory, which are notified of their checkpointed offsets
      */
     void checkpoint(DirectoryCheckpoints marks, Collection<PartitionLog> logs) throws IOException {
         marks.write(path, written);
@@ -273,13 +281,13 @@ public final class LogDirectory implements AutoCloseable {
         logs.forEach(log -> log.logStartRecorded(marks.logStartOffset(log.topicPartition())));
     }
 
-    /** Writes where the logs start that live here, if some start has moved. */
+    /** Checkpoints the log start offsets of this directory's logs, if any has changed. */
     void checkpointLogStarts(Collection<PartitionLog> logs) throws IOException {
         DirectoryCheckpoints marks = written.withStartsOf(logs);
-        SpareRoom.orWithSpare(path, () -> checkpoint(marks, logs)); // What was deleted makes room only after this.
+        SpareRoom.orWithSpare(path, () -> checkpoint(marks, logs)); // Deleted records free disk space only after this.
     }
 
-    /** Says to the next start that every log is whole and on the disk. */
+    /** Writes the clean-shutdown marker, which tells the next startup that every log is intact and durable. */
     void markClean() throws IOException {
         Path marker = path.resolve(CLEAN_SHUTDOWN_FILE);
         Files.write(marker, CLEAN_SHUTDOWN_TEXT.getBytes(StandardCharsets.UTF_8));
@@ -287,7 +295,7 @@ public final class LogDirectory implements AutoCloseable {
         FileReplacement.force(path);
     }
 
-    /** Lets another process have the directory. */
+    /** Releases the directory lock. */
     @Override
     public void close() throws IOException {
         lock.release();

@@ -36,10 +36,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * All logs of this node, over one or several log directories: locks them, loads and recovers what they hold, creates
- * and deletes logs, writes the checkpoints.
+ * Manages all logs of this broker across its log directories. Locks the directories, loads and recovers their logs,
+ * creates and deletes logs, and writes the checkpoints.
  *
- * <p>Thread-safe because its tables are concurrent maps; each log it hands out belongs to that partition's owner.
+ * <p>Thread-safe because it uses concurrent maps. Each log that it returns belongs to that partition's owner.
  */
 public final class LogManager implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LogManager.class);
@@ -50,9 +50,9 @@ public final class LogManager implements AutoCloseable {
     private final List<LogDirState> offline;
     private final List<Path> configured;
     private final Map<TopicPartition, PartitionLog> logs;
-    /** Logs that could not be opened; their checkpoints are kept for the day they can. */
+    /** Logs that could not be opened. Their checkpoint entries are kept until they can be. */
     private final Map<TopicPartition, LogDirectory> unreadable;
-    /** The timer, a creation and close may want to write checkpoints at once; they are rare and take milliseconds. */
+    /** Serializes checkpoints by the timer, log creation and close. They are rare and take milliseconds. */
     private final ReentrantLock checkpointLock = new ReentrantLock();
 
     private final LogMoves moves;
@@ -74,11 +74,12 @@ public final class LogManager implements AutoCloseable {
     }
 
     /**
-     * Locks and loads every directory of {@code log.dirs}. A directory that cannot be read is offline, with its reason;
-     * only when none is left does this fail.
+     * Locks and loads every directory of {@code log.dirs}. An unreadable directory is marked offline with a reason;
+     * this method fails if all are offline.
      *
-     * @param topicConfigs effective config of a topic by its name, for logs found on disk
-     * @throws StorageException with a sentence for a person: locked by another process, not writable, other node's data
+     * @param topicConfigs returns the effective config of a topic by name, for the logs found on disk
+     * @throws StorageException with a user-facing message, if a directory is locked by another process, is not
+     *     writable, or holds another broker's data
      */
     public static LogManager open(BrokerConfig config, Function<String, TopicConfig> topicConfigs, Clock clock)
             throws StorageException {
@@ -100,7 +101,7 @@ public final class LogManager implements AutoCloseable {
                 clusterId);
     }
 
-    /** As {@link #open(BrokerConfig, Function, Clock)}, with another way to open records files. */
+    /** As {@link #open(BrokerConfig, Function, Clock)}, with a custom opener for segment files. */
     public static LogManager open(
             BrokerConfig config, Function<String, TopicConfig> topicConfigs, Clock clock, FileOpener opener)
             throws StorageException {
@@ -148,12 +149,12 @@ public final class LogManager implements AutoCloseable {
         }
     }
 
-    /** Identity in {@code meta.properties}, made at the first start. */
+    /** Returns the cluster ID in {@code meta.properties}, which is written at the first startup. */
     public String clusterId() {
         return clusterId;
     }
 
-    /** Whether no directory needed checking, because each was left by a clean stop. */
+    /** Returns whether every directory was shut down cleanly, so that none needed recovery. */
     public boolean stoppedCleanly() {
         return online.stream().allMatch(LogDirectory::stoppedCleanly);
     }
@@ -176,7 +177,7 @@ public final class LogManager implements AutoCloseable {
         return moves;
     }
 
-    /** Creates the log in the online directory with the fewest partitions, or opens the one that is there. */
+    /** Creates the log in the online directory with the fewest partitions, or returns the existing log. */
     public PartitionLog create(TopicPartition topicPartition, TopicId topicId, TopicConfig config) throws IOException {
         PartitionLog present = logs.get(topicPartition);
         if (present != null) {
@@ -192,7 +193,8 @@ public final class LogManager implements AutoCloseable {
         LogDirectory directory = takePlace();
         try {
             if (directory.remembers(topicPartition)) {
-                checkpoint(); // Or a crash would take the marks of a deleted log of this name for those of the new one.
+                checkpoint(); // Otherwise, after a crash, the entries of a deleted log of this name would apply to the
+                              // new one.
             }
             PartitionLog created = LogLoader.create(
                     environment, topicPartition, topicId, directory.path().resolve(topicPartition.toString()), config);
@@ -204,7 +206,10 @@ public final class LogManager implements AutoCloseable {
         }
     }
 
-    /** Counts a log before it is made: several are made at once, and would all go to the same directory. */
+    /**
+     * Picks a directory and counts the log before it is created, so that concurrent creations do not all pick the same
+     * one.
+     */
     private LogDirectory takePlace() {
         while (true) {
             LogDirectory emptiest = online.get(0);
@@ -240,7 +245,7 @@ public final class LogManager implements AutoCloseable {
         moves.find(topicPartition).ifPresent(FutureReplica::cancel);
         Path directory = log.directory();
         Path renamed = directory.resolveSibling(LogDirectory.deletedName(topicPartition, log.topicId()));
-        DeletionQueue.removeTree(renamed); // Of an earlier log without an id.
+        DeletionQueue.removeTree(renamed); // Left by an earlier log without a topic ID.
         Files.move(directory, renamed, StandardCopyOption.ATOMIC_MOVE);
         logs.remove(topicPartition);
         directoryOf(log).partitionCount().decrementAndGet();
@@ -251,8 +256,8 @@ public final class LogManager implements AutoCloseable {
     }
 
     /**
-     * Waits until no power cut brings back the logs that were deleted so far. Before that nobody may forget that they were: a start
-     * takes a log that nobody knows for a topic.
+     * Makes all log deletions so far durable. Until then the record of a deletion must be kept, because startup treats
+     * an unknown log as a topic.
      */
     public void settleDeletions() throws IOException {
         for (LogDirectory directory : online) {
@@ -281,7 +286,7 @@ public final class LogManager implements AutoCloseable {
         if (totalBytes > 0) {
             return new LogDirState(directory.path(), totalBytes, place.getUsableSpace(), Optional.empty());
         }
-        try { // This reads the table of mounts, and says why there is nothing.
+        try { // Reads the mount table, and throws with the cause if the directory is unavailable.
             FileStore store = Files.getFileStore(directory.path());
             return new LogDirState(directory.path(), store.getTotalSpace(), store.getUsableSpace(), Optional.empty());
         } catch (IOException unreadable) {
@@ -315,7 +320,7 @@ public final class LogManager implements AutoCloseable {
         }
     }
 
-    /** Writes down where the logs start, and nothing else: somebody waits for it. */
+    /** Checkpoints only the log start offsets, because a request is waiting. */
     private void checkpointLogStarts() throws IOException {
         checkpointLock.lock();
         try {
@@ -332,8 +337,8 @@ public final class LogManager implements AutoCloseable {
     }
 
     /**
-     * Writes checkpoints early when a lot was forced since the last, so that a start after a crash has little to read; called
-     * by a timer.
+     * Checkpoints early if much data was flushed since the last checkpoint, to keep crash recovery short. Called by a
+     * timer.
      */
     public void checkpointLargeBacklog() throws IOException {
         if (environment.backlog().isLarge()) {

@@ -22,13 +22,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The logs of this node that are moving from one log directory to another, and the exchange of a log for its finished copy.
+ * Tracks this broker's moves of logs between log directories, and replaces a log with its completed future replica.
  *
- * <p>Thread-safe because the table is concurrent; {@link #finish} belongs to the owner of the partition.
+ * <p>Thread-safe because the map is concurrent. Only the partition's owner may call {@link #finish}.
  *
- * <p>The exchange survives a crash at any step: the copy says that it is complete, the old directory is renamed to one
- * that is to be deleted, the copy gets the old one's name. At a start a copy that is complete and whose partition has no
- * directory takes its place; any other is removed, and its move is told to who wants to begin it again.
+ * <p>The swap is crash-safe at every step: the copy is marked complete, the old directory is renamed for deletion, and
+ * the copy takes its name. At startup, a complete copy is promoted if its partition has no directory. Any other copy is
+ * deleted, and its move is reported so that it can be restarted.
  */
 public final class LogMoves {
     private static final Logger LOG = LoggerFactory.getLogger(LogMoves.class);
@@ -40,9 +40,9 @@ public final class LogMoves {
     private final Map<TopicPartition, Path> interrupted;
 
     /**
-     * Begins without moves.
+     * Creates an instance with no moves in progress.
      *
-     * @param interrupted what {@link #settle} said
+     * @param interrupted the result of {@link #settle}
      */
     LogMoves(LogEnvironment environment, List<LogDirectory> online, Map<TopicPartition, Path> interrupted) {
         this.environment = environment;
@@ -51,9 +51,9 @@ public final class LogMoves {
     }
 
     /**
-     * Lets finished copies take the place of logs that were renamed away before the node stopped.
+     * Promotes the complete copies of logs that were renamed for deletion before the broker stopped.
      *
-     * @return the other moves, each with the directory of {@code log.dirs} it was to; their copies are leftovers
+     * @return the other moves, each with its target log directory; their copies are leftovers
      */
     static Map<TopicPartition, Path> settle(List<LogDirectory> online) throws IOException {
         Map<TopicPartition, Path> interrupted = new HashMap<>();
@@ -86,12 +86,12 @@ public final class LogMoves {
                 .anyMatch(directory -> Files.exists(directory.path().resolve(partition)));
     }
 
-    /** Moves that the last stop or crash interrupted, each with the directory of {@code log.dirs} it was to. */
+    /** Returns the moves that the last shutdown or crash interrupted, each with its target log directory. */
     public Map<TopicPartition, Path> interrupted() {
         return interrupted;
     }
 
-    /** Moves that are going on. */
+    /** Returns the moves in progress. */
     public Collection<FutureReplica> all() {
         return Collections.unmodifiableCollection(moves.values());
     }
@@ -101,9 +101,9 @@ public final class LogMoves {
     }
 
     /**
-     * Begins a copy in another online directory.
+     * Creates a future replica in another online directory.
      *
-     * @throws IOException the directory cannot take it, or the log moves already
+     * @throws IOException if the directory cannot accept it, or the log is already moving
      */
     public FutureReplica begin(PartitionLog log, Path target) throws IOException {
         LogDirectory directory = online.stream()
@@ -119,7 +119,10 @@ public final class LogMoves {
         return future;
     }
 
-    /** Leftover copies, which may be there until the next cleaning up, are no moves to begin again any more. */
+    /**
+     * Unmarks the partition's leftover copies, which may remain until the next cleanup, so that their moves are not
+     * resumed.
+     */
     private void forgetOthers(FutureReplica future) throws IOException {
         String partition = future.log().topicPartition().toString();
         for (LogDirectory directory : online) {
@@ -136,14 +139,14 @@ public final class LogMoves {
         return Long.toHexString(environment.clock().nowMs()) + "-" + begun.incrementAndGet();
     }
 
-    /** Sees to it that no start begins a move again that is being given up. */
+    /** Ensures that a canceled move is not resumed after a restart. */
     public void forget(FutureReplica future) throws IOException {
         if (Files.deleteIfExists(future.directory().resolve(FutureReplica.PARTITION_FILE))) {
             FileReplacement.force(future.directory());
         }
     }
 
-    /** Gives a move up and removes what there is of the copy; nothing else must be using it. */
+    /** Cancels a move and deletes its copy, which must not be in use. */
     public void abandon(FutureReplica future) throws IOException {
         moves.remove(future.log().topicPartition(), future);
         forget(future);
@@ -151,10 +154,10 @@ public final class LogMoves {
     }
 
     /**
-     * Copies the rest and goes over to the copy, on the context of the partition's owner.
+     * Copies the remainder and switches to the copy. Runs on the context of the partition's owner.
      *
-     * @return false when too much is left to copy while appends wait: let the copy follow once more
-     * @throws IOException the log stays where it is
+     * @return false if too much remains to copy while appends wait; the copy must catch up further first
+     * @throws IOException if the move failed; the log stays in its directory
      */
     public boolean finish(FutureReplica future) throws IOException {
         PartitionLog log = future.log();
@@ -162,7 +165,7 @@ public final class LogMoves {
             return false;
         }
         future.complete();
-        // Also of the copy, or a crash behind the renaming would forget where the log starts.
+        // Includes the copy, or a crash after the rename would lose the log start offset.
         environment.checkpoints().write();
         Path home = log.directory();
         Path former = home.resolveSibling(LogDirectory.deletedName(log.topicPartition(), log.topicId()));

@@ -14,9 +14,10 @@ import java.util.Optional;
 import java.util.Properties;
 
 /**
- * Whose data a log directory holds: the file {@code meta.properties}, version 1. Immutable.
+ * The {@code meta.properties} file, version 1, which identifies the cluster and broker that own a log directory.
+ * Immutable.
  *
- * @param directoryId 22 characters of URL-safe base64, one of a kind for each directory
+ * @param directoryId 22 characters of URL-safe base64, unique to each directory
  */
 record MetaProperties(String clusterId, int nodeId, String directoryId) {
     static final String FILE_NAME = "meta.properties";
@@ -56,7 +57,7 @@ record MetaProperties(String clusterId, int nodeId, String directoryId) {
         return value;
     }
 
-    /** On the disk afterwards. */
+    /** Writes and fsyncs the file. */
     void write(Path directory) throws IOException {
         String text =
                 "version=1\ncluster.id=" + clusterId + "\nnode.id=" + nodeId + "\ndirectory.id=" + directoryId + "\n";

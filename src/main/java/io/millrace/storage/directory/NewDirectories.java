@@ -12,12 +12,15 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The directories of a node that has not run yet, while logs from elsewhere are put there. Confined to one thread. */
+/** The log directories of a broker that has never run, while logs are restored into them. Confined to one thread. */
 public final class NewDirectories {
-    /** There until everything is; who finds it begins again. */
+    /** Marker file that exists until the restore completes. A restore that finds it starts over. */
     private static final String UNFINISHED = "millrace-restore.unfinished";
 
-    /** File systems have one from the beginning; nodes leave the others to whoever deletes all that is not hidden. */
+    /**
+     * Entries that do not make a directory non-empty. File systems create the first, and the others are hidden files
+     * that survive {@code rm *}.
+     */
     private static final Set<String> WORTH_NOTHING =
             Set.of("lost+found", LogDirectory.LOCK_FILE, LogDirectory.CLEAN_SHUTDOWN_FILE);
 
@@ -29,9 +32,9 @@ public final class NewDirectories {
     }
 
     /**
-     * Makes sure that no node has used them.
+     * Checks that no broker has used the directories.
      *
-     * @throws StorageException there is something in one of them
+     * @throws StorageException if a directory is not empty
      */
     public void requireEmpty() throws IOException {
         for (Path path : paths) {
@@ -44,9 +47,9 @@ public final class NewDirectories {
     }
 
     /**
-     * Makes sure that a node does not begin anew in directories that were to get the records of a lost one.
+     * Prevents a broker from starting fresh in directories that were meant to receive a lost broker's records.
      *
-     * @throws StorageException a restore was broken off
+     * @throws StorageException if a restore was interrupted
      */
     public static void requireFinished(List<Path> paths) throws StorageException {
         for (Path path : paths) {
@@ -73,12 +76,12 @@ public final class NewDirectories {
         }
     }
 
-    /** Makes the directory of a partition in one of them, each in its turn; for segments, if there are any. */
+    /** Creates a partition directory to receive segments, choosing the log directory round-robin. */
     public Path add(TopicPartition partition, TopicId topicId) throws IOException {
         Path directory = Files.createDirectories(
                 paths.get(logs++ % paths.size()).resolve(partition.topic() + "-" + partition.partition()));
         try (Stream<Path> files = Files.list(directory)) {
-            for (Path left : files.toList()) { // By an unfinished restore, which may have read other backups.
+            for (Path left : files.toList()) { // Left by an unfinished restore, which may have read different backups.
                 Files.delete(left);
             }
         }
@@ -86,7 +89,7 @@ public final class NewDirectories {
         return directory;
     }
 
-    /** Says whose they are. */
+    /** Completes the restore by writing the cluster ID and node ID. */
     public void finish(String clusterId, int nodeId) throws IOException {
         SecureRandom random = new SecureRandom();
         for (Path path : paths) {

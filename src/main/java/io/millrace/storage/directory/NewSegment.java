@@ -7,7 +7,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
-/** A segment of a log that no node has opened yet. It keeps no file open, because a restore fills thousands at once. Confined to one thread. */
+/**
+ * A segment of a log that no broker has opened yet. It keeps no file open, because a restore writes thousands at once.
+ * Confined to one thread.
+ */
 public final class NewSegment {
     private final Path path;
 

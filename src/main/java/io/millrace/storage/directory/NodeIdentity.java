@@ -8,16 +8,16 @@ import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
 
-/** Makes sure that all log directories belong to this node of one cluster; names new ones. Stateless. */
+/** Checks that all log directories belong to this broker and to one cluster, and formats new ones. Stateless. */
 final class NodeIdentity {
     private NodeIdentity() {}
 
     /**
-     * Reads {@code meta.properties} of each directory and writes those that are missing.
+     * Reads each directory's {@code meta.properties} and writes the missing ones.
      *
-     * @param joined the cluster that new directories are for; empty for one that is still to be named
-     * @return the cluster id
-     * @throws StorageException a directory holds another node's or another cluster's data
+     * @param joined the cluster ID for new directories, or empty if the cluster has no ID yet
+     * @return the cluster ID
+     * @throws StorageException if a directory holds another broker's or another cluster's data
      */
     static String settle(List<LogDirectory> directories, int nodeId, Optional<String> joined) throws IOException {
         SecureRandom random = new SecureRandom();
@@ -52,7 +52,7 @@ final class NodeIdentity {
                 damaged);
     }
 
-    /** The cluster id that was found, once it is clear that it is this node's and no other than the one already known. */
+    /** Returns the cluster ID that was found, after checking the node ID and that it matches any known cluster ID. */
     static String check(Path directory, MetaProperties found, Optional<String> known, int nodeId)
             throws StorageException {
         if (found.nodeId() != nodeId) {

@@ -16,9 +16,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Mends what a Kafka does to logs that it has back for a while. Partitions whose topics it does not know it puts aside: it renames
- * {@code orders-0} to {@code orders-0.<hex>-stray}. And it begins with the leader epochs of its own last days, which makes it forget
- * where later ones began. Stateless.
+ * Repairs logs that Kafka has run on again after a rollback. Kafka renames the partitions of topics that it does not
+ * know, from {@code orders-0} to {@code orders-0.<hex>-stray}. It also resumes from its own last leader epochs, which
+ * drops later epochs from the checkpoint. Stateless.
  */
 public final class ReturnedLogs {
     private static final Pattern NAME = Pattern.compile("\\S*-(\\d{1,10})\\.[0-9a-f]{32}-stray");
@@ -26,10 +26,10 @@ public final class ReturnedLogs {
     private ReturnedLogs() {}
 
     /**
-     * Gives partitions their names back, where nothing has taken their place.
+     * Restores the names of stray partition directories, unless another directory has taken the name.
      *
-     * @param known names of the topics that there are, by id
-     * @return the partitions' directories
+     * @param known the names of the existing topics, by ID
+     * @return the partition directories
      */
     public static List<Path> bringBack(List<Path> logDirectories, Map<TopicId, String> known) throws IOException {
         List<Path> back = new ArrayList<>();
@@ -57,8 +57,8 @@ public final class ReturnedLogs {
     }
 
     /**
-     * Removes the lists of leader epochs, which may lack the last ones and so make good records look damaged. They are made anew from
-     * the records when the logs are opened.
+     * Deletes the leader epoch checkpoints, which may lack the latest epochs and so make valid records look corrupt.
+     * They are rebuilt from the records when the logs are loaded.
      */
     public static void forgetEpochs(List<Path> logDirectories) throws IOException {
         for (Path logDirectory : logDirectories) {
@@ -77,7 +77,7 @@ public final class ReturnedLogs {
                 .toList();
     }
 
-    /** Directories alone: a file may have the name of a partition. */
+    /** Lists only directories, because a regular file may be named like a partition. */
     private static List<Path> children(Path logDirectory) throws IOException {
         if (!Files.isDirectory(logDirectory)) {
             return List.of();

@@ -20,8 +20,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Loads all logs at start. The one place of this package with threads of its own: nobody owns a log yet, each is loaded
- * whole by one worker, and a node with a thousand logs must be ready within seconds. The workers are gone afterwards.
+ * Loads all logs in parallel at startup, so that a broker with a thousand logs is ready within seconds. This is the
+ * only class in the package with its own threads. Logs have no owner yet, and each is loaded by a single worker. The
+ * workers terminate afterward.
  */
 final class StartupLoad {
     private static final Logger LOG = LoggerFactory.getLogger(StartupLoad.class);
@@ -40,7 +41,7 @@ final class StartupLoad {
         return logs;
     }
 
-    /** Partitions whose files could not be read; the others go on. */
+    /** Returns the partitions whose files could not be read. They do not affect the others. */
     Map<TopicPartition, LogDirectory> unreadable() {
         return unreadable;
     }

@@ -2,7 +2,7 @@ package io.millrace.storage.directory;
 
 import java.io.IOException;
 
-/** Storage cannot start or go on; the message is written for a person and says what to do. */
+/** Storage cannot start or continue. The message is user-facing and says what to do. */
 public final class StorageException extends IOException {
     private static final long serialVersionUID = 1L;
 

@@ -16,10 +16,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A small text file in Kafka's checkpoint form: a line with the version 0, a line with the number of entries, then the
- * entries, one a line. Replaced as a whole: written aside, forced, renamed over the old one, directory forced.
+ * A small text file in Kafka's checkpoint format: a line with the version (0), a line with the number of entries, then
+ * one entry per line. It is replaced atomically: write a temporary file, fsync, rename, fsync the directory.
  *
- * <p>Confined to the worker of its caller.
+ * <p>Confined to the calling worker.
  */
 public final class CheckpointFile {
     public static final String RECOVERY_POINT = "recovery-point-offset-checkpoint";
@@ -30,7 +30,7 @@ public final class CheckpointFile {
     private static final String VERSION = "0";
     private static final Pattern OFFSET_ENTRY = Pattern.compile("(\\S+) (\\d+) (\\d+)");
 
-    /** The file is there and is not of this form; the message names it, the line and the fault. */
+    /** The file exists but is malformed. The message names the file, the line and the error. */
     public static final class Damaged extends IOException {
         private static final long serialVersionUID = 1L;
 
@@ -51,7 +51,7 @@ public final class CheckpointFile {
         } catch (CharacterCodingException notText) {
             throw new Damaged(file + " is not text");
         }
-        // Whole lines only: a file cut inside its last line must not pass for a shorter number.
+        // Require complete lines: a truncated last line must not parse as a smaller number.
         if (!text.endsWith("\n")) {
             throw new Damaged(file + " ends inside a line");
         }

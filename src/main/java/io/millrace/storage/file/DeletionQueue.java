@@ -14,10 +14,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Files and directories that have been renamed away and wait {@code file.delete.delay.ms} for their removal; on a disk that runs short
- * they go at once. Bounded by what is on disk.
+ * Renamed files and directories that are deleted after {@code file.delete.delay.ms}, or immediately if the disk is low
+ * on space. Bounded by the number of files on disk.
  *
- * <p>Thread-safe because the queue is concurrent: owners add, one timer drains.
+ * <p>Thread-safe because the queue is concurrent: owners add, and one timer drains.
  */
 public final class DeletionQueue {
     private static final Logger LOG = LoggerFactory.getLogger(DeletionQueue.class);
@@ -40,12 +40,12 @@ public final class DeletionQueue {
         entries.add(new Entry(path, dueMs));
     }
 
-    /** Removes everything under {@code directory} from the queue, because the directory itself is going away. */
+    /** Drops all entries under {@code directory}, because the directory itself is being deleted. */
     public void forget(Path directory) {
         entries.removeIf(entry -> entry.path().startsWith(directory));
     }
 
-    /** Removes what is due; what cannot be removed is said in the log and left for the next start to find. */
+    /** Deletes the entries that are due. A failure is logged, and the file is left for the next startup. */
     public void drain() {
         long nowMs = clock.monotonicMs();
         for (Entry entry = entries.poll(); entry != null; entry = entries.poll()) {
@@ -64,7 +64,7 @@ public final class DeletionQueue {
         }
     }
 
-    /** Removes a file, or a directory with all it holds; missing ones are fine. */
+    /** Deletes a file or directory recursively, ignoring missing ones. */
     public static void removeTree(Path path) throws IOException {
         if (Files.isDirectory(path)) {
             for (Path child : children(path)) {

@@ -5,9 +5,9 @@ import java.nio.channels.FileChannel;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
 
-/** Opens record files; the seam through which a test fills a disk, tears a write or delays a force. Thread-safe. */
+/** Opens segment files. Tests use it to inject a full disk, torn writes or slow fsyncs. Thread-safe. */
 public interface FileOpener {
-    /** Opens files as the system does. */
+    /** Opens files directly. */
     FileOpener SYSTEM = FileChannel::open;
 
     FileChannel open(Path path, OpenOption... options) throws IOException;

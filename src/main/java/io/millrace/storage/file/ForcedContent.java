@@ -7,10 +7,10 @@ import java.nio.file.StandardOpenOption;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is on the disk of a small file that belongs to a log. After a force that failed, the system may drop what it could not write
- * and call the next force a success; so none counts before the owner has written the content again from what it knows.
+ * Tracks fsync failures of one of a log's small files. After a failed fsync the kernel may drop the dirty pages and
+ * report success for the next one. No fsync therefore counts until the owner has rewritten the content from memory.
  *
- * <p>Forced by any thread, written again by the partition's owner, who takes the next flush only afterwards.
+ * <p>Any thread may fsync. The partition's owner rewrites the file before it prepares the next flush.
  */
 public final class ForcedContent {
     private volatile @Nullable IOException lost;
@@ -20,7 +20,7 @@ public final class ForcedContent {
         void write() throws IOException;
     }
 
-    /** Waits until the content is on the disk. */
+    /** Blocks until the content is durable. */
     public void force(FileOpener opener, Path file) throws IOException {
         IOException before = lost;
         if (before != null) {
@@ -34,7 +34,7 @@ public final class ForcedContent {
         }
     }
 
-    /** Has the content written again where a force has failed; the next one says so when that does not work either. */
+    /** Rewrites the content if an fsync has failed. If the rewrite also fails, the next fsync reports it. */
     public void restore(Writing content) {
         if (lost != null) {
             try {

@@ -6,9 +6,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Whether offsets may be missing in a log in good order: it is compacted or once was, or it was copied from a log that was. An
- * empty file in the log's directory says so, which Kafka leaves alone; in a log without it a gap is damage. Owned by the
- * partition's context, and before that by the loading worker.
+ * Records whether offset gaps are legitimate in a log, because it is or was compacted, or was replicated from a
+ * compacted log. The flag is an empty file in the log's directory, which Kafka ignores. Without it, a gap is
+ * corruption. Owned by the partition's context, and before that by the loading worker.
  */
 public final class KnownGaps {
     private static final String FILE = "millrace.gaps";
@@ -25,7 +25,7 @@ public final class KnownGaps {
         return known;
     }
 
-    /** Returns once it is on the disk; to be called before there is a gap. */
+    /** Durably sets the flag. Must be called before a gap is created. */
     public void expect() throws IOException {
         if (!known) {
             Path file = directory.resolve(FILE);

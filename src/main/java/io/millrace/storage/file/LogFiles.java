@@ -21,19 +21,19 @@ public final class LogFiles {
     /** Prefix of the scratch files that hold evicted producer state. */
     public static final String PRODUCER_SPILL = "millrace.producers.";
 
-    /** Renamed away, waiting for its removal. */
+    /** Suffix of a file that is awaiting deletion. */
     public static final String DELETED = ".deleted";
     /** Output of a compaction that has not finished. */
     public static final String CLEANED = ".cleaned";
     /** Output of a finished compaction that is replacing its sources. */
     public static final String SWAP = ".swap";
-    /** Ending of the directory of a deleted partition. */
+    /** Suffix of the directory of a deleted partition. */
     public static final String DELETED_DIRECTORY = "-delete";
 
-    /** Ending of the directory of a partition's copy that is still in the making. */
+    /** Suffix of the directory of a future replica. */
     public static final String FUTURE_DIRECTORY = "-future";
 
-    /** Endings of all files of a segment. */
+    /** Suffixes of all files of a segment. */
     public static final List<String> OF_SEGMENT = List.of(RECORDS, OFFSET_INDEX, TIME_INDEX, TRANSACTION_INDEX);
 
     private static final String PROBE = "millrace.probe";
@@ -60,8 +60,8 @@ public final class LogFiles {
     }
 
     /**
-     * Makes the directory of a partition where it is missing, and never the one above it: where that is gone, with its disk as a rule,
-     * records would be written to another disk and be missing when it is back.
+     * Creates a partition directory if it is missing, but never its parent. A missing parent usually means an unmounted
+     * disk: records would go to another disk and be lost when the original is mounted again.
      */
     public static void makeDirectory(Path directory) throws IOException {
         if (!Files.isDirectory(directory)) {
@@ -69,7 +69,7 @@ public final class LogFiles {
         }
     }
 
-    /** Fails where the disk does not take a block more. */
+    /** Throws if the disk cannot store one more block. */
     public static void probe(FileOpener opener, Path directory) throws IOException {
         try (FileChannel channel = opener.open(
                 directory.resolve(PROBE),
@@ -83,7 +83,7 @@ public final class LogFiles {
         }
     }
 
-    /** Removes producer snapshots behind {@code offset}. */
+    /** Deletes the producer snapshots after {@code offset}. */
     public static void removeSnapshotsBehind(Path directory, long offset) throws IOException {
         try (Stream<Path> files = Files.list(directory)) {
             for (Path file : files.toList()) {

@@ -20,7 +20,7 @@ public final class PartitionMetadataFile {
 
     private PartitionMetadataFile() {}
 
-    /** Empty when the file is missing; {@code CheckpointFile.Damaged} when it is not of this form. */
+    /** Returns empty if the file is missing. Throws {@code CheckpointFile.Damaged} if it is malformed. */
     public static Optional<TopicId> read(Path directory) throws IOException {
         Path file = directory.resolve(FILE_NAME);
         String text;
@@ -39,7 +39,7 @@ public final class PartitionMetadataFile {
         return id;
     }
 
-    /** The content is on the disk afterwards; the directory entry is when the directory is forced. */
+    /** Writes and fsyncs the file. Its directory entry becomes durable when the directory is fsynced. */
     public static void write(Path directory, TopicId topicId) throws IOException {
         FileReplacement.write(
                 directory.resolve(FILE_NAME),

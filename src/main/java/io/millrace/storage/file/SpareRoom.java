@@ -9,40 +9,40 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Room on the disk of a log directory, and how to get on without any: a few files of zeros lie there, and one of them goes when something
- * must be written that makes room, such as where logs start whose records were deleted.
+ * Reserves disk space in a log directory with a few zero-filled files. On a full disk, one is deleted to allow a write
+ * that frees space, such as the log start offset checkpoint after records were deleted.
  *
- * <p>Stateless: what there is stands on the disk.
+ * <p>Stateless: the files on disk are the only state.
  */
 public final class SpareRoom {
     private static final Logger LOG = LoggerFactory.getLogger(SpareRoom.class);
     private static final String SPARE = "millrace-spare.";
 
-    /** Several, because whoever else writes may be quicker. */
+    /** More than one, because another writer may take the freed space first. */
     private static final int SPARE_FILES = 4;
 
     private static final int SPARE_BYTES = 256 << 10;
 
     private static final long AMPLE_BYTES = 4L * SPARE_FILES * SPARE_BYTES;
 
-    /** A disk with less than this, and less than a tenth of it, runs short. */
+    /** A disk is low on space if both less than this and less than 10% is free. */
     private static final long SHORT_BYTES = 4L << 30;
 
     private SpareRoom() {}
 
-    /** Something that writes, and that can be done again when it has failed. */
+    /** A write that can be retried after a failure. */
     public interface Writing {
         void run() throws IOException;
     }
 
-    /** Whether a disk will be full soon, or is. */
+    /** Returns whether a disk is low on space or full. */
     public static boolean runsShort(Path directory) {
         File place = directory.toFile();
         long usableBytes = place.getUsableSpace();
         return usableBytes < SHORT_BYTES && usableBytes < place.getTotalSpace() / 10;
     }
 
-    /** Does it; where it fails and there is a spare file, once more with the room of that one. */
+    /** Runs a write. If it fails and a reserve file exists, deletes that file and retries. */
     public static void orWithSpare(Path logDirectory, Writing writing) throws IOException {
         try {
             writing.run();
@@ -55,7 +55,10 @@ public final class SpareRoom {
         }
     }
 
-    /** Gives all of it where there is nothing else: a start after a crash writes small files for each log, and nobody else does yet. */
+    /**
+     * Releases the whole reserve if the disk is full. Crash recovery writes small files for each log, and there are no
+     * other writers yet.
+     */
     public static void giveToStart(Path logDirectory) throws IOException {
         if (logDirectory.toFile().getUsableSpace() < SPARE_FILES * (long) SPARE_BYTES) {
             while (giveSpare(logDirectory)) {
@@ -73,7 +76,10 @@ public final class SpareRoom {
         return false;
     }
 
-    /** Makes the spare files that are missing, unless others need the room that is left: after a start on a full disk each log does. */
+    /**
+     * Recreates missing reserve files, unless the remaining space is needed, as it is by every log after a startup on a
+     * full disk.
+     */
     public static void keepSpare(Path logDirectory) throws IOException {
         if (logDirectory.toFile().getUsableSpace() < AMPLE_BYTES) {
             return;

@@ -1,6 +1,6 @@
 /**
- * Files of log directories as such: their names, small ones that are replaced as a whole, and those that wait for their
- * removal. May use common.
+ * File-level support for log directories: file names, atomically replaced small files, and delayed deletion. May use
+ * common.
  */
 @NullMarked
 package io.millrace.storage.file;
