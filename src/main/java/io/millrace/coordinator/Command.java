@@ -1,14 +1,15 @@
 package io.millrace.coordinator;
 
 /**
- * A wish of a client. Immutable.
+ * A client request to a coordinator. Immutable.
  *
- * @param <R> what the answer holds when the wish is granted
+ * @param <R> the result type of a successful command
  */
 public interface Command<R> {
     /**
-     * Whether harm comes of an answer from a coordinator that has been deposed without knowing it. Such an answer leaves only behind a
-     * commit, or once the followers have confirmed the term; any other may be as old as what the node knows.
+     * Returns whether a stale response from a deposed coordinator could do harm. Such a response is released only after
+     * a commit, or after the followers have confirmed the leader epoch. Any other response may be as stale as the
+     * broker's state.
      */
     default boolean needsLatest() {
         return false;

@@ -1,37 +1,40 @@
 package io.millrace.coordinator;
 
 /**
- * A replicated state machine; one instance for each shard, owned by that shard's worker.
+ * A replicated state machine. Each shard has one instance, owned by that shard's worker.
  *
- * <p>The rules of running one:
+ * <p>The runtime must follow this contract:
  *
  * <ol>
- *   <li>{@link #apply} every event of the log in order, then {@link #loaded} once, then {@link #decide} and {@link #fire}.
- *   <li>A decision's events are already applied when it is returned. Append them, in order, as one batch; if that fails, drop
- *       the instance and load another one from the log.
- *   <li>Release a decision's answers, and carry out its effects, only when everything applied so far is committed. This holds
- *       for decisions without events too, because they may have read what is not committed yet.
- *   <li>When an instance is dropped, refuse every token that it has not answered.
+ * <li>{@link #apply} every event of the log in order, call {@link #loaded} once, and only then call {@link #decide} and
+ *     {@link #fire}.
+ * <li>A decision's events are already applied when it is returned. Append them in order, as one batch. If the append
+ *     fails, discard the instance and load a new one from the log.
+ * <li>Release a decision's responses and run its effects only when everything applied so far is committed. This
+ *     includes decisions without events, because they may have read uncommitted state.
+ * <li>When an instance is discarded, fail every reply token that it has not completed.
  * </ol>
  *
- * @param <E> its events
+ * @param <E> the event type
  */
 public interface Coordinator<E> {
     /**
-     * What becomes of a command of this machine's kind. Its token is answered by this decision or by a later one, exactly
-     * once.
+     * Handles a command of this state machine's kind. The token is completed exactly once, by this decision or a later
+     * one.
      */
     <R> Decision<E> decide(Command<R> command, ReplyToken<R> replyTo, long nowMs);
 
-    /** What becomes of a timer whose deadline has passed. A timer that was cancelled or moved meanwhile must not fire. */
+    /** Handles an expired timer. The runtime must not fire a timer that has since been canceled or rescheduled. */
     Decision<E> fire(TimerKey timer, long nowMs);
 
-    /** Changes the durable state; the only way to do so. */
+    /** Applies an event. This is the only way to change durable state. */
     void apply(E event);
 
-    /** Begins service after the last event of the log was applied, even if there was none: arms the timers. */
+    /** Starts serving and schedules the timers. Called after the log has been replayed, even if it was empty. */
     Decision<E> loaded(long nowMs);
 
-    /** Called once when the instance is dropped, also if it never finished loading. Frees its share of the heap. */
+    /**
+     * Releases the instance's share of the heap. Called once when it is discarded, even if it never finished loading.
+     */
     default void unloaded() {}
 }

@@ -9,10 +9,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides whether the state of one kind of coordinator may grow on this node. Shared by its shards. Thread-safe.
+ * Admission control for the heap used by one kind of coordinator on this broker. Shared by its shards. Thread-safe.
  *
- * <p>Part of the limit is reserved for existing clients, so that a crowd of new ones does not stop them. In a cluster, a node admits
- * only as much as it could still hold after taking over the partitions that it follows, because replay is never rejected.
+ * <p>Part of the limit is reserved for existing clients, so that a flood of new clients cannot starve them. In a
+ * cluster, a broker admits only as much state as it could still hold after becoming leader of the partitions that it
+ * follows, because replay is never rejected.
  */
 public final class CoordinatorHeap {
 
@@ -25,13 +26,16 @@ public final class CoordinatorHeap {
     private final int reservedPercent;
     private final long reservedBytes;
 
-    /** The use at which the account was found full. The reserve counts from there, even if replay has exceeded the limit. */
+    /**
+     * The usage when the account became full. The reserve is measured from there, even if replay has exceeded the
+     * limit.
+     */
     private final AtomicLong fullAtBytes = new AtomicLong(NOT_FULL);
 
     private final AtomicLong loggedMs = new AtomicLong(Long.MIN_VALUE / 2);
     private volatile double failoverFactor = 1;
 
-    /** What state grows for. */
+    /** The reason that state grows, which determines how much of the reserve it can use. */
     public enum Growth {
         /** A new group, transactional ID or share partition. Cannot use the reserve. */
         NEW,
@@ -49,12 +53,12 @@ public final class CoordinatorHeap {
         this.reservedBytes = account.limitBytes() / 100 * reservedPercent;
     }
 
-    /** Opens the part of the account that one shard, or another owner of state, holds. */
+    /** Opens a share of the account for one shard or another owner of state. */
     public HeapShare open() {
         return new HeapShare(this);
     }
 
-    /** Sets by what factor the state on this node can grow when other nodes fail; at least 1. */
+    /** Sets the factor, at least 1, by which the state on this broker can grow when other brokers fail. */
     public void setFailoverFactor(double factor) {
         failoverFactor = factor;
     }
@@ -63,7 +67,7 @@ public final class CoordinatorHeap {
         account.add(bytes);
     }
 
-    /** What a load has added does not count against the reserve. */
+    /** Excludes the state added by a shard load from the reserve. */
     void loaded() {
         fullAtBytes.set(NOT_FULL);
     }
@@ -92,7 +96,7 @@ public final class CoordinatorHeap {
         return (usedBytes + bytes - fromBytes) * factor <= allowedBytes;
     }
 
-    /** Many responses have no field for a message, so it is also logged, at a limited rate. */
+    /** Returns the error and also logs it, at a limited rate, because many responses have no error message field. */
     Refusal reject(Refusal.Reason reason, String action) {
         double factor = failoverFactor;
         String message = account.reject(action) + " The last " + reservedPercent

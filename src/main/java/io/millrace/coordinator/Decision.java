@@ -3,12 +3,13 @@ package io.millrace.coordinator;
 import java.util.List;
 
 /**
- * What a state machine made of one command or timer. Immutable.
+ * The result of one command or timer in a state machine. Immutable.
  *
- * @param events already applied; to be appended in this order, as one batch
- * @param answers to be released when everything applied so far is committed; may hold answers to earlier commands
- * @param timers changes to make, in this order
- * @param effects to be carried out when everything applied so far is committed, in this order
+ * @param events the events, already applied, to append in order as one batch
+ * @param answers the responses to release once everything applied so far is committed; may include responses to earlier
+ *     commands
+ * @param timers the timer changes, in order
+ * @param effects the side effects to run, in order, once everything applied so far is committed
  */
 public record Decision<E>(List<E> events, List<Answer<?>> answers, List<TimerChange> timers, List<Effect> effects) {
     public Decision {

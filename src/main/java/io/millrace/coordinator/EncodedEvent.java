@@ -4,7 +4,7 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Key and value of the record that stands for an event; the buffers are read-only and at position 0. Immutable.
+ * The record key and value of an event. The buffers are read-only and at position 0. Immutable.
  *
  * @param value null for a tombstone
  */

@@ -1,17 +1,20 @@
 package io.millrace.coordinator;
 
-/** The kind of batch that an event is appended in, which decides when it counts for those who read the log. Immutable. */
+/**
+ * The kind of batch that an event is appended in, which determines when it takes effect for readers of the log.
+ * Immutable.
+ */
 public sealed interface Framing {
-    /** An event that counts as soon as it is committed. */
+    /** The shared instance of {@link Plain}. */
     Framing PLAIN = new Plain();
 
-    /** An event that counts as soon as it is committed. */
+    /** A non-transactional event, which takes effect as soon as it is committed. */
     record Plain() implements Framing {}
 
-    /** An event that counts when the transaction of a producer commits. */
+    /** An event that takes effect when the producer's transaction commits. */
     record InTransaction(long producerId, short producerEpoch) implements Framing {}
 
-    /** The end of a producer's transaction: a marker, alone in its batch, without key and value of its own. */
+    /** A transaction marker. It is alone in its batch and has no key or value of its own. */
     record EndOfTransaction(long producerId, short producerEpoch, int coordinatorEpoch, boolean commit)
             implements Framing {}
 }

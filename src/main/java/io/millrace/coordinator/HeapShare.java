@@ -28,18 +28,20 @@ public final class HeapShare {
         heap.loaded();
     }
 
-    /** Frees everything, permanently. */
+    /** Releases the whole share permanently. */
     public void release() {
         resize(0);
         released = true;
     }
 
-    /** Whether the state may grow by this many bytes. */
+    /** Returns whether the state may grow by this many bytes. */
     public boolean admits(Growth growth, long bytes) {
         return heap.admits(growth, bytes);
     }
 
-    /** Something that is larger than half of the reserve cannot use it for additions. */
+    /**
+     * Classifies an addition to existing state. State that is larger than half of the reserve cannot use the reserve.
+     */
     public Growth additionTo(long existingBytes) {
         return existingBytes <= heap.reservedBytes() / 2 ? Growth.ADDITION : Growth.NEW;
     }

@@ -3,7 +3,7 @@ package io.millrace.coordinator;
 import java.util.Collection;
 import java.util.Optional;
 
-/** Estimates of the heap that common objects hold, on a 64-bit JVM with compressed references. Stateless. */
+/** Estimates the heap size of common objects on a 64-bit JVM with compressed references. Stateless. */
 public final class HeapSizes {
 
     /** An entry of a hash map or tree map with its share of the table, without key and value. */
@@ -16,7 +16,7 @@ public final class HeapSizes {
 
     private HeapSizes() {}
 
-    /** Empty strings are shared, so they cost nothing. */
+    /** Returns the size of a string. Empty strings are shared and count as zero. */
     public static long of(String text) {
         for (int index = 0; index < text.length(); index++) {
             if (text.charAt(index) > LAST_LATIN_1) {
@@ -30,7 +30,7 @@ public final class HeapSizes {
         return text.isPresent() ? 16 + of(text.get()) : 0;
     }
 
-    /** The strings and the references to them. */
+    /** Returns the size of the strings and of the references to them. */
     public static long of(Collection<String> texts) {
         long bytes = 0;
         for (String text : texts) {

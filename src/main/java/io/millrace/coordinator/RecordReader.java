@@ -10,28 +10,28 @@ import java.util.function.Function;
 import java.util.function.IntConsumer;
 
 /**
- * Kafka's field encodings, out of a record; the inverse of {@link RecordWriter}. Lengths are checked against what is left
- * before anything is allocated. Confined to one record.
+ * Reads Kafka's field encodings from a record; the inverse of {@link RecordWriter}. Lengths are validated against the
+ * remaining bytes before anything is allocated. Confined to one record.
  */
 public final class RecordReader {
     private final ByteBuffer bytes;
     private boolean flexible;
 
-    /** Reads from the buffer's position; the buffer itself does not move. */
+    /** Creates a reader that starts at the buffer's position and does not modify it. */
     public RecordReader(ByteBuffer bytes) {
         this.bytes = bytes.duplicate();
     }
 
-    /** Says whether the version of what follows is a flexible one. */
+    /** Sets whether the following fields use the flexible encoding. */
     public RecordReader flexible(boolean nowFlexible) {
         flexible = nowFlexible;
         return this;
     }
 
     /**
-     * Refuses a version that this code does not know.
+     * Validates a version.
      *
-     * @throws IllegalArgumentException in that case
+     * @throws IllegalArgumentException if the version is not supported
      */
     public RecordReader checkVersion(int version, int newest) {
         if (version < 0 || version > newest) {
@@ -87,7 +87,7 @@ public final class RecordReader {
         return readElements(checked(readCount()), read);
     }
 
-    /** As {@link #readAll}, and nothing for a list that is null. */
+    /** Like {@link #readAll}, but returns an empty list for a null array. */
     public <T> List<T> readOptionalAll(Function<RecordReader, T> read) {
         int count = readCount();
         return count < 0 ? List.of() : readElements(checked(count), read);
@@ -106,7 +106,7 @@ public final class RecordReader {
         endEachTagged(unused -> {});
     }
 
-    /** Ends a structure whose tagged field 0 has a meaning; others are skipped. */
+    /** Ends a structure, reading tagged field 0 and skipping the others. */
     public <T> Optional<T> endTagged(Function<RecordReader, T> read) {
         List<T> found = new ArrayList<>(1);
         endEachTagged(tag -> {
@@ -117,7 +117,7 @@ public final class RecordReader {
         return found.stream().findFirst();
     }
 
-    /** Ends a structure; {@code read} is told each tag and may read the field. */
+    /** Ends a structure. {@code read} is called with each tag and may read the field. */
     public void endEachTagged(IntConsumer read) {
         int count = flexible ? checked(readUnsigned()) : 0;
         for (int field = 0; field < count; field++) {

@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /**
- * Kafka's field encodings, into a buffer that grows. A flexible version writes lengths as unsigned varints plus one and ends
- * every structure with its tagged fields; an older one has int16 lengths for strings and int32 lengths for the rest.
+ * Writes Kafka's field encodings to a growable buffer. Flexible versions write lengths as unsigned varints plus one and
+ * end every structure with its tagged fields. Older versions use int16 lengths for strings and int32 lengths otherwise.
  * Confined to one record.
  */
 public final class RecordWriter {
@@ -24,13 +24,13 @@ public final class RecordWriter {
 
     private record Tagged(int tag, ByteBuffer bytes) {}
 
-    /** Begins with the version, as keys and values of the internal topics do. */
+    /** Creates a writer that starts with the version, as the keys and values of the internal topics do. */
     public RecordWriter(int version, boolean flexible) {
         this.flexible = flexible;
         writeShort(version);
     }
 
-    /** Begins a part that is written apart because its size comes first. */
+    /** Creates a writer for a nested, size-prefixed part. */
     private RecordWriter() {
         this.flexible = true;
     }
@@ -89,12 +89,12 @@ public final class RecordWriter {
         return this;
     }
 
-    /** Writes a list that is null, which only some lists may be. */
+    /** Writes a null array. Valid only for nullable fields. */
     public RecordWriter writeNoList() {
         return flexible ? writeUnsigned(0) : writeInt(-1);
     }
 
-    /** Adds a tagged field to the structure that is written now; in the order of the tags. */
+    /** Adds a tagged field to the current structure. Fields must be added in tag order. */
     public <T> RecordWriter tagged(int tag, T value, BiConsumer<RecordWriter, T> write) {
         RecordWriter field = new RecordWriter();
         write.accept(field, value);
@@ -121,7 +121,7 @@ public final class RecordWriter {
         return tagged(0, value, write).end();
     }
 
-    /** What was written, read-only. */
+    /** Returns the written bytes as a read-only buffer. */
     public ByteBuffer finish() {
         return bytes.flip().asReadOnlyBuffer();
     }

@@ -1,9 +1,9 @@
 package io.millrace.coordinator;
 
 /**
- * Where the answer to one command goes, opaque to the state machine. A machine may keep it and answer in a later decision.
- * The runtime implements it with whatever waits for the answer; equality is identity.
+ * An opaque handle for responding to one command. A state machine may keep it and respond in a later decision. The
+ * runtime implements it with the object that waits for the response. Tokens are compared by identity.
  *
- * @param <R> what the answer holds
+ * @param <R> the result type
  */
 public interface ReplyToken<R> {}

@@ -1,16 +1,16 @@
 package io.millrace.coordinator;
 
-/** What is to be done about a timer. Immutable. */
+/** An instruction to schedule or cancel a timer. Immutable. */
 public sealed interface TimerChange {
-    /** The timer it is about. */
+    /** Returns the affected timer. */
     TimerKey key();
 
     /**
-     * Fire once, at the deadline or soon after it. Replaces what was scheduled for the same key; sessions do that at each
-     * heartbeat, so moving a deadline must be cheap.
+     * Fires the timer once, at or soon after the deadline, replacing any earlier schedule for the key. Sessions
+     * reschedule on every heartbeat, so this must be cheap.
      */
     record Schedule(TimerKey key, long deadlineMs) implements TimerChange {}
 
-    /** Do not fire; the key may be unknown. */
+    /** Cancels the timer, if it is scheduled. */
     record Cancel(TimerKey key) implements TimerChange {}
 }

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * A decision in the making: everything that one command or timer leads to is collected here. Each event is applied in the
- * moment it is emitted, so the rest of the decision sees its effect. Confined to one call of a state machine.
+ * Builds the {@link Decision} for one command or timer. Each event is applied as soon as it is emitted, so the rest of
+ * the decision sees its effect. Confined to one call of a state machine.
  */
 public final class Turn<E> {
     private final long nowMs;
@@ -19,63 +19,63 @@ public final class Turn<E> {
     private final List<Effect> effects = new ArrayList<>(0);
 
     /**
-     * An empty decision.
+     * Starts an empty decision.
      *
-     * @param nowMs wall-clock time of this turn
-     * @param apply the machine's own {@code apply}
+     * @param nowMs the wall-clock time of the decision
+     * @param apply the state machine's {@code apply} method
      */
     public Turn(long nowMs, Consumer<E> apply) {
         this.nowMs = nowMs;
         this.apply = apply;
     }
 
-    /** Time of this turn; the same for everything decided in it. */
+    /** Returns the time of the decision, which is fixed for its duration. */
     public long nowMs() {
         return nowMs;
     }
 
-    /** Applies an event and has it appended. */
+    /** Applies an event and queues it for appending. */
     public void emit(E event) {
         apply.accept(event);
         events.add(event);
     }
 
-    /** Grants a wish. */
+    /** Completes a command successfully. */
     public <R> void answer(ReplyToken<R> to, R reply) {
         answers.add(new Answer<>(to, Outcome.done(reply)));
     }
 
-    /** Answers with what came of it. */
+    /** Completes a command with a result or an error. */
     public <R> void conclude(ReplyToken<R> to, Outcome<R> outcome) {
         answers.add(new Answer<>(to, outcome));
     }
 
-    /** Says no. */
+    /** Fails a command. */
     public void refuse(ReplyToken<?> to, Refusal refusal) {
         answers.add(refusalOf(to, refusal));
     }
 
-    /** Says no, with a sentence for a person. */
+    /** Fails a command with an error message. */
     public void refuse(ReplyToken<?> to, Refusal.Reason reason, String message) {
         refuse(to, new Refusal(reason, message));
     }
 
-    /** Has a timer fire once, {@code delayMs} from now, in place of what was scheduled for it. */
+    /** Schedules a timer to fire once after {@code delayMs}, replacing any earlier schedule. */
     public void schedule(TimerKey timer, long delayMs) {
         timers.add(new TimerChange.Schedule(timer, nowMs + delayMs));
     }
 
-    /** Has a timer not fire. */
+    /** Cancels a timer. */
     public void cancel(TimerKey timer) {
         timers.add(new TimerChange.Cancel(timer));
     }
 
-    /** Has something done outside of the log once this turn is committed. */
+    /** Queues a side effect to run once this decision is committed. */
     public void effect(Effect effect) {
         effects.add(effect);
     }
 
-    /** All that was collected. */
+    /** Builds the decision. */
     public Decision<E> decision() {
         return new Decision<>(events, answers, timers, effects);
     }

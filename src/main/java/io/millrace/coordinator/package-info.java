@@ -1,12 +1,12 @@
 /**
- * What a replicated state machine over an internal topic is: a command goes in, and a {@link
- * io.millrace.coordinator.Decision} comes out with events to append, answers to release and effects to carry out once
- * they are committed, and timers to arm. Pure and synchronous: time comes in as an argument, and so does nothing else.
+ * The contract of a replicated state machine backed by an internal topic. Each command produces a {@link
+ * io.millrace.coordinator.Decision}: events to append, responses and side effects to release once they are committed,
+ * and timers to schedule. State machines are pure and synchronous; the current time is passed in as an argument.
  *
- * <p>State is of two kinds. <em>Durable</em> state changes only in {@code apply(event)}, live and in replay alike. <em>Soft</em>
- * state (sessions, parked answers, a rebalance under way) has no place in Kafka's record formats and is gone after a
- * failover, as it is in Kafka: members notice and come again. Whoever runs a machine drops it, soft state included, when
- * an append fails.
+ * <p>There are two kinds of state. <em>Durable</em> state changes only in {@code apply(event)}, both live and during
+ * replay. <em>Soft</em> state (sessions, deferred responses, a rebalance in progress) is not part of Kafka's record
+ * formats and is lost on failover, as in Kafka: members notice and retry. When an append fails, the runtime discards
+ * the state machine, including its soft state.
  *
  * <p>Owned by one coordinator shard's worker. May depend on common and common.memory only.
  */

@@ -21,7 +21,10 @@ import io.millrace.coordinator.group.shared.StreamsSettings;
 import io.millrace.coordinator.group.shared.TopicCatalog;
 import java.util.random.RandomGenerator;
 
-/** The groups of one partition of {@code __consumer_offsets}. Owned by the worker of that shard; takes {@code GroupCommand}s. */
+/**
+ * The group coordinator for one partition of {@code __consumer_offsets}. Handles {@code GroupCommand}s. Owned by the
+ * shard's worker.
+ */
 public final class GroupCoordinator implements Coordinator<GroupEvent> {
     /** The part of {@code heap.groups.max.bytes} that is reserved for existing groups. */
     public static final int RESERVED_PERCENT = 10;
@@ -32,9 +35,9 @@ public final class GroupCoordinator implements Coordinator<GroupEvent> {
     private final GroupHeap heap;
 
     /**
-     * A coordinator without groups.
+     * Creates an empty coordinator.
      *
-     * @param random source of member ids
+     * @param random the source of member IDs
      */
     public GroupCoordinator(
             GroupSettings settings,
@@ -103,7 +106,7 @@ public final class GroupCoordinator implements Coordinator<GroupEvent> {
         return turn.decision();
     }
 
-    /** The durable state, for comparing two machines. */
+    /** Returns the durable state, for comparing two state machines. */
     Groups groups() {
         return groups;
     }

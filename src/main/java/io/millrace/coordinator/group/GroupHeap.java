@@ -30,10 +30,11 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Accounts for the heap that the groups of one shard hold, and rejects requests of members that would exceed the limit. {@code
- * OffsetAdmission} does that for offsets. Owned by its coordinator.
+ * Accounts for the heap used by the groups of one shard, and rejects member requests that would exceed the limit.
+ * {@code OffsetAdmission} does the same for offsets. Owned by its coordinator.
  *
- * <p>A request is admitted by what it brings. What the coordinator derives from that, such as an assignment, is counted when it exists.
+ * <p>A request is admitted based on its own size. State that the coordinator derives from it, such as an assignment, is
+ * counted once it exists.
  */
 final class GroupHeap {
 
@@ -63,7 +64,7 @@ final class GroupHeap {
         }
     }
 
-    /** Reports the size of the shard to the node's account. */
+    /** Reports the size of the shard to the broker's heap account. */
     void publish() {
         heap.resize(groupBytes + groups.offsets().heapBytes());
     }
@@ -156,7 +157,9 @@ final class GroupHeap {
         return admitHeartbeat(heartbeat.groupId(), heartbeat.memberEpoch(), known.isPresent(), bytes);
     }
 
-    /** An administrator's change begins with an empty one. Rejecting a later one would leave states that no group owns. */
+    /**
+     * An admin operation starts with an empty change. Rejecting a later one would leave share state that no group owns.
+     */
     private Optional<Refusal> admit(ChangeShares change) {
         boolean admitted = !change.added().isEmpty()
                 || groups.byId(change.groupId()).isPresent()
@@ -199,7 +202,7 @@ final class GroupHeap {
                 : reject("store a larger subscription or assignment in group " + groupId);
     }
 
-    /** Clients treat this error as fatal and report it. They would retry most others without a word. */
+    /** Clients treat this error as fatal and report it. They would retry most others silently. */
     private Optional<Refusal> reject(String action) {
         return Optional.of(heap.reject(Reason.GROUP_MAX_SIZE_REACHED, action));
     }

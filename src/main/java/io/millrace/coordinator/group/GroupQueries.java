@@ -22,7 +22,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
-/** Questions about groups that change nothing. Stateless but for the groups it is given. */
+/** Read-only queries on groups. Has no state of its own. */
 public final class GroupQueries {
     private final Groups groups;
 

@@ -70,7 +70,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Finds the group of each command and timer, and hands it to the part that decides. Owned by its coordinator. */
+/** Looks up the group for each command and timer and dispatches it to its handler. Owned by its coordinator. */
 final class GroupRouter implements GroupDecisions {
     private final Groups groups;
     private final ClassicRequests classic;
@@ -137,7 +137,7 @@ final class GroupRouter implements GroupDecisions {
         this.deletedPartitions = new DeletedPartitions(groups, groups.offsets());
     }
 
-    /** Updates the schedules that hold a group, which may have been created, changed or removed. */
+    /** Updates the schedules for a group that may have been created, changed or removed. */
     void changed(String groupId) {
         shareStates.changed(groupId);
         Optional<Group> group = groups.byId(groupId);
@@ -367,7 +367,7 @@ final class GroupRouter implements GroupDecisions {
         }
     }
 
-    /** The group may be of another protocol when its former self is done with this. */
+    /** Handling the session timeout may convert the group to another protocol. */
     private void onSessionOver(GroupTimer.Session session, Turn<GroupEvent> turn) {
         Optional<ConsumerGroup> consumerGroup = groups.consumer(session.groupId());
         Optional<ShareGroup> share = groups.share(session.groupId());
@@ -382,7 +382,7 @@ final class GroupRouter implements GroupDecisions {
         }
     }
 
-    /** Gives every member that was loaded its session, and groups that are over the limit a reason to shrink. */
+    /** Starts the session of every loaded member, and makes groups that exceed the size limit shrink. */
     void loaded(Turn<GroupEvent> turn) {
         expiry.scheduleNext(turn);
         for (Group group : List.copyOf(groups.all())) {

@@ -36,7 +36,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** Groups as people watch them, whatever protocol they are of. Stateless but for the groups it is given. */
+/** Builds protocol-independent views of groups for monitoring. Has no state of its own. */
 final class GroupViews {
     private static final Comparator<TopicPartition> BY_NAME =
             Comparator.comparing(TopicPartition::topic).thenComparingInt(TopicPartition::partition);
@@ -171,7 +171,7 @@ final class GroupViews {
         return owners;
     }
 
-    /** Partitions of the topics that the active tasks of a member read. */
+    /** Returns the input partitions of a member's active tasks. */
     private Map<String, List<Integer>> reads(StreamsGroup group, StreamsMember member) {
         Map<String, List<Integer>> partitions = new HashMap<>();
         for (TaskId task : member.running().active()) {

@@ -7,9 +7,7 @@ import io.millrace.coordinator.group.share.ShareGroup;
 import io.millrace.coordinator.group.shared.RebalanceCause;
 import io.millrace.coordinator.group.shared.TopicCatalog;
 
-/**
- * Moves the epochs of share groups: with their members, and with the topics that these subscribe to. Owned by its coordinator.
- */
+/** Bumps the epoch of a share group when its members or subscribed topics change. Owned by its coordinator. */
 final class ShareEpochs {
     private final TopicCatalog catalog;
 
@@ -17,14 +15,14 @@ final class ShareEpochs {
         this.catalog = catalog;
     }
 
-    /** The group has changed: it needs a new target. */
+    /** Bumps the group epoch, so that a new target assignment is computed. */
     void bump(ShareGroup group, RebalanceCause cause, Turn<GroupEvent> turn) {
         group.history().note(cause, turn.nowMs());
         group.changed(turn.nowMs());
         turn.emit(new ShareGroupEvent.GroupEpoch(group.groupId(), group.nextEpoch(), hash(group)));
     }
 
-    /** Of the topics that a group subscribes to, as they are now. */
+    /** Returns the hash of the current metadata of the group's subscribed topics. */
     long hash(ShareGroup group) {
         return group.subscriptions().hash(catalog);
     }

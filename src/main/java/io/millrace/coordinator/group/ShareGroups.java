@@ -27,14 +27,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Heartbeats of share consumers: who the member is, whether the group needs a new target, and what the member is told of it. Partitions
- * need no hand-over, for several members may have one at the same time. Owned by its coordinator.
+ * Handles share group heartbeats: identifies the member, updates the target assignment if needed, and builds the
+ * response. Partitions need no revocation, because several members may consume one at the same time. Owned by its
+ * coordinator.
  */
 final class ShareGroups {
-    /** How soon somebody asks again who has no partitions yet; a client would wait for seconds otherwise. */
+    /** The heartbeat interval of a member that has no partitions yet. It would otherwise wait for seconds. */
     static final int SOON_MS = 100;
 
-    /** How long a target waits for states of partitions that are to be in it, so that one is enough. */
+    /** How long the target assignment waits for share partitions to be initialized, to avoid computing it twice. */
     static final int STATES_PATIENCE_MS = 1_000;
 
     private final Groups groups;
@@ -163,7 +164,7 @@ final class ShareGroups {
         }
         ShareMember member = group.member(enrolled.memberId()).orElseThrow();
         PartitionSet before = member.assigned();
-        // Whatever makes a target outdated raises the group epoch.
+        // Every change that invalidates the target assignment bumps the group epoch.
         boolean current = member.epoch() == group.targetEpoch() && group.targetEpoch() == group.groupEpoch();
         PartitionSet wanted = current ? before : wanted(member);
         if (member.epoch() != group.targetEpoch() || !before.equals(wanted)) {
@@ -184,7 +185,7 @@ final class ShareGroups {
                         tell ? Optional.of(TopicPartitions.of(member.assigned())) : Optional.empty()));
     }
 
-    /** A target may be older than the latest subscription, or than the end of a topic. */
+    /** The target assignment may predate the latest subscription or a topic deletion. */
     private PartitionSet wanted(ShareMember member) {
         return member.target()
                 .filter((id, partition) -> catalog.byId(id)
@@ -237,7 +238,7 @@ final class ShareGroups {
         }
     }
 
-    /** Gives everybody that was loaded its time again. */
+    /** Restarts the timeouts of all loaded members. */
     void loaded(ShareGroup group, Turn<GroupEvent> turn) {
         group.members().forEach(member -> startSession(group, member.memberId(), turn));
     }

@@ -30,8 +30,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Which partitions of share groups have a state, kept by {@code coordinator.share}: before they have, nobody gets them, and a group is gone
- * only when its states are. Owned by its coordinator.
+ * Tracks which partitions of share groups have state in {@code coordinator.share}. A partition is not assigned until
+ * its state is initialized, and a group is deleted only after its state is. Owned by its coordinator.
  */
 final class ShareStates {
     private final Groups groups;
@@ -41,7 +41,7 @@ final class ShareStates {
     /** So that the deletion of a topic does not scan the groups of other types. */
     private final Map<String, ShareGroup> shareGroups = new LinkedHashMap<>();
 
-    /** Who waits for the end of a group; bounded by the requests in flight. */
+    /** Requests waiting for a group deletion. Bounded by the requests in flight. */
     private final Map<String, List<ReplyToken<DeleteGroup.Reply>>> deleting = new HashMap<>();
 
     ShareStates(Groups groups, TopicCatalog catalog, ShareEpochs epochs) {
@@ -50,7 +50,7 @@ final class ShareStates {
         this.epochs = epochs;
     }
 
-    /** Has a state begun for partitions that have none: nobody gets them before. */
+    /** Requests initialization of the partitions that have no state. They are not assigned until then. */
     void begin(ShareGroup group, Turn<GroupEvent> turn) {
         if (!group.mayNeedStates(turn.nowMs())) {
             return;
@@ -78,7 +78,7 @@ final class ShareStates {
         }
     }
 
-    /** Partitions have a state now, or are tried again with the next heartbeat. */
+    /** Records the initialized partitions. Failures are retried on the next heartbeat. */
     void initialized(SharesInitialized done, ReplyToken<SharesInitialized.Reply> replyTo, Turn<GroupEvent> turn) {
         turn.answer(replyTo, new SharesInitialized.Reply());
         Optional<ShareGroup> found = groups.share(done.groupId());
@@ -99,13 +99,14 @@ final class ShareStates {
         }
         if (!all.equals(group.initialized())) {
             turn.emit(new ShareGroupEvent.StatesKept(group.groupId(), List.copyOf(all.values())));
-            if (group.targetEpoch() >= group.groupEpoch()) { // Else they will be in the target that is due anyhow.
+            if (group.targetEpoch()
+                    >= group.groupEpoch()) { // Otherwise the pending target assignment will include them.
                 epochs.bump(group, RebalanceCause.wish("share partitions were initialized"), turn);
             }
         }
     }
 
-    /** Topics come or go, because somebody sets or forgets positions. */
+    /** Adds or removes topics because an administrator alters or deletes offsets. */
     void change(ChangeShares change, ReplyToken<ChangeShares.Reply> replyTo, Turn<GroupEvent> turn) {
         Optional<ShareGroup> known = groups.share(change.groupId());
         Optional<Refusal> refusal =
@@ -132,7 +133,7 @@ final class ShareStates {
         return new SharedTopic(one.topicId(), one.name(), List.copyOf(partitions));
     }
 
-    /** Deletes a group that nobody is in, once nothing is kept of it any more: a new one of its name begins anew. */
+    /** Deletes an empty group after its share state is deleted, so that a new group with the same ID starts fresh. */
     void delete(ShareGroup group, ReplyToken<DeleteGroup.Reply> replyTo, Turn<GroupEvent> turn) {
         Optional<Refusal> refusal = group.admitDelete();
         if (refusal.isPresent()) {
@@ -144,7 +145,7 @@ final class ShareStates {
                 group.groupId(), List.copyOf(group.initialized().values()), true));
     }
 
-    /** Topics were deleted: of those nothing is kept any more. */
+    /** Removes the state of deleted topics. */
     void forget(Set<TopicId> deleted, Turn<GroupEvent> turn) {
         for (ShareGroup share : List.copyOf(shareGroups.values())) {
             if (deleted.stream().anyMatch(share.initialized()::containsKey)) {
@@ -162,7 +163,7 @@ final class ShareStates {
                 .ifPresentOrElse(group -> shareGroups.put(groupId, group), () -> shareGroups.remove(groupId));
     }
 
-    /** Nothing is kept any more of what was to be forgotten; a group that waits for that goes with it. */
+    /** Handles the completed deletion of share state, and deletes the group if it was waiting for that. */
     void forgotten(SharesForgotten done, ReplyToken<SharesForgotten.Reply> replyTo, Turn<GroupEvent> turn) {
         turn.answer(replyTo, new SharesForgotten.Reply());
         List<ReplyToken<DeleteGroup.Reply>> waiting =

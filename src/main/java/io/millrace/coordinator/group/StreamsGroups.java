@@ -17,7 +17,7 @@ import io.millrace.coordinator.group.streams.StreamsHeartbeats;
 import io.millrace.coordinator.group.streams.StreamsValidation;
 import java.util.Optional;
 
-/** Finds the streams group of each request and timer. Owned by its coordinator. */
+/** Dispatches each request and timer to its streams group. Owned by its coordinator. */
 final class StreamsGroups {
     private final Groups groups;
     private final TopicCatalog catalog;

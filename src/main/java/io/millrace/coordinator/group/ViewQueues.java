@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /** Decides which groups of a shard are monitored next; see {@link ViewNextGroups}. Soft state, owned by its coordinator. */
 final class ViewQueues {
 
-    /** How long a group stays active after its last member has gone. That is when its alerts are raised. */
+    /** How long a group stays active after its last member has left, which is when its alerts are raised. */
     static final long ACTIVE_MS = 900_000;
 
     private final Groups groups;

@@ -7,9 +7,9 @@ import io.vertx.core.Context;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Waits until everything that a shard has replayed is committed, or until the partition is led otherwise.
+ * Waits until everything that a shard has replayed is committed, or until the partition's leadership changes.
  *
- * <p>Thread-safe because the one transition is an atomic one: whoever makes it delivers.
+ * <p>Thread-safe: its only transition is atomic, and the thread that makes it runs the callback.
  */
 final class CommitWaiter implements FetchWaiter {
     private final HostedPartition partition;
@@ -25,11 +25,11 @@ final class CommitWaiter implements FetchWaiter {
         this.onOver = onOver;
     }
 
-    /** Runs {@code onOver} on {@code context} when the wait is over; the caller looks what has come of it. */
+    /** Runs {@code onOver} on {@code context} when the wait ends. The caller must check the outcome. */
     static void await(HostedPartition partition, Context context, long offset, Runnable onOver) {
         CommitWaiter waiter = new CommitWaiter(partition, context, offset, onOver);
         partition.fetches().park(waiter);
-        // Looked at again behind the parking: the owner publishes first and wakes then, so nothing is missed.
+        // Recheck after registering. The owner publishes before it wakes waiters, so no update is missed.
         PartitionSnapshot now = partition.snapshot();
         if ((now.closed().isPresent() || reached(now, offset)) && waiter.over.compareAndSet(false, true)) {
             context.runOnContext(ignored -> waiter.deliver());

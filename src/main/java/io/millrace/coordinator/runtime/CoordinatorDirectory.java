@@ -6,10 +6,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntFunction;
 
 /**
- * The shards of one kind of coordinator on this node, by partition of the internal topic.
+ * The shards of one kind of coordinator on this broker, by partition of the internal topic.
  *
- * <p>Thread-safe because the map is concurrent. A shard stays for good once it was led here; whether it serves now it says
- * itself.
+ * <p>Thread-safe; backed by a concurrent map. A shard is never removed once this broker has led it. Each shard tracks
+ * whether it is currently serving.
  */
 public final class CoordinatorDirectory<E> {
     private final ConcurrentHashMap<Integer, CoordinatorShard<E>> shards = new ConcurrentHashMap<>();
@@ -18,7 +18,7 @@ public final class CoordinatorDirectory<E> {
         return Optional.ofNullable(shards.get(partition));
     }
 
-    /** All shards at this moment, in no order. */
+    /** Returns a snapshot of all shards, in no particular order. */
     public List<CoordinatorShard<E>> all() {
         return List.copyOf(shards.values());
     }

@@ -20,11 +20,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Makes this node coordinate what the cluster's image says: one shard for each partition of the internal topic that it
- * leads, spread over worker verticles.
+ * Keeps this broker's coordinator shards in line with the metadata image: one shard for each partition of the internal
+ * topic that it leads, distributed over worker verticles.
  *
- * <p>Told of images one after the other, behind the hosting of partitions. An image is acted on when every shard knows its
- * term; a long log goes on being loaded afterwards.
+ * <p>Receives images sequentially, after partition hosting has applied them. An image counts as applied once every
+ * shard knows its leader epoch; a long log continues to load afterwards.
  */
 public final class CoordinatorHosting<E> implements ImageListener {
     private final Vertx vertx;
@@ -52,12 +52,12 @@ public final class CoordinatorHosting<E> implements ImageListener {
         this.kind = kind;
     }
 
-    /** Makes a heap keep capacity for the shards that this node may have to take over; before the first image. */
+    /** Reserves heap for the shards that may fail over to this broker. Must be called before the first image. */
     public void reserveForFailover(CoordinatorHeap ofShards) {
         heap = Optional.of(ofShards);
     }
 
-    /** Deploys the worker verticles; before the first image. */
+    /** Deploys the worker verticles. Must be called before the first image. */
     public Future<Void> start(int instances) {
         Future<Void> started = Future.succeededFuture();
         for (int i = 0; i < instances; i++) {
@@ -81,7 +81,7 @@ public final class CoordinatorHosting<E> implements ImageListener {
                 });
     }
 
-    /** Ends the service of every shard; whoever waits is refused. */
+    /** Stops every shard and fails all pending commands. */
     public Future<Void> stop() {
         return tellAll(Map.of());
     }
@@ -111,7 +111,9 @@ public final class CoordinatorHosting<E> implements ImageListener {
         return tellAll(led);
     }
 
-    /** Capped at the replication factor: a node that has just started leads few shards, and one of them may be large. */
+    /**
+     * Capped at the replication factor: a broker that has just started leads few shards, and one of them may be large.
+     */
     private double failoverFactor(TopicRegistration topic, int led) {
         long replicated = topic.partitions().stream()
                 .filter(partition -> partition.replicas().contains(nodeId))
@@ -131,7 +133,7 @@ public final class CoordinatorHosting<E> implements ImageListener {
         return workers.get(partition % workers.size());
     }
 
-    /** Tells every shard its term, or that there is none. */
+    /** Passes each shard its leader epoch, or makes it resign. */
     private Future<Void> tellAll(Map<Integer, Leadership> led) {
         List<Future<Void>> told = new ArrayList<>();
         for (CoordinatorShard<E> shard : directory.all()) {

@@ -5,14 +5,15 @@ import io.millrace.coordinator.EventCodec;
 import java.util.function.Supplier;
 
 /**
- * What distinguishes one kind of coordinator from another. Immutable.
+ * The definition of one kind of coordinator. Immutable.
  *
- * @param topic internal topic that holds its state
- * @param machines makes a state machine that has seen nothing yet
- * @param effects carries out what the machines want done outside of their logs
+ * @param topic the internal topic that stores its state
+ * @param machines creates an empty state machine
+ * @param effects runs the side effects of the state machines
  * @param commitTimeoutMs how long an append may wait for the in-sync replicas
- * @param loadBufferBytes how much of a log is replayed in one go
- * @param othersWrite whether programs outside of the cluster may write to the topic as well; then a machine is loaded again when they did
+ * @param loadBufferBytes how much of the log is replayed at a time
+ * @param othersWrite whether external clients may also write to the topic, in which case the state machine is reloaded
+ *     after such a write
  */
 public record CoordinatorKind<E>(
         String topic,
@@ -22,7 +23,7 @@ public record CoordinatorKind<E>(
         int commitTimeoutMs,
         int loadBufferBytes,
         boolean othersWrite) {
-    /** A kind whose topic nobody else writes to. */
+    /** Creates a kind whose topic has no external writers. */
     public CoordinatorKind(
             String topic,
             Supplier<? extends Coordinator<E>> machines,

@@ -19,7 +19,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One partition of an internal topic with the state machine over it, when this node leads it.
+ * One partition of an internal topic and, while this broker leads it, its state machine.
  *
  * <pre>
  *   elsewhere ──lead──► loading ──replayed and committed──► serving
@@ -27,16 +27,16 @@ import org.jspecify.annotations.Nullable;
  *       └────── resign ────┴────────────────────────────────────┘
  * </pre>
  *
- * <p>{@link #submit} is thread-safe because the inbox is concurrent; it is bounded by a count. Everything else is owned by
- * the worker context of a {@link CoordinatorVerticle}. Invariant: at most one of {@link #load} and {@link #serving} is set,
- * and only while {@link #leadership} is.
+ * <p>{@link #submit} is thread-safe: the inbox is a concurrent queue, bounded by a counter. Everything else is owned by
+ * the worker context of a {@link CoordinatorVerticle}. Invariant: at most one of {@link #load} and {@link #serving} is
+ * set, and only while {@link #leadership} is set.
  */
 public final class CoordinatorShard<E> {
     private static final int MAX_WAITING = 10_000;
 
     /**
-     * Until the log is replayed after a commit that failed; twice as long each time, up to a second, where one failure follows the other: a disk
-     * that refuses writes, or replicas that are away, would otherwise have it replayed over and over.
+     * The initial backoff before reloading after a failed commit. It doubles on consecutive failures, up to one second,
+     * so that a failing disk or unavailable replicas do not cause a tight replay loop.
      */
     private static final long FIRST_RELOAD_MS = 100;
 
@@ -84,8 +84,8 @@ public final class CoordinatorShard<E> {
     }
 
     /**
-     * Has a command decided; the answer comes on the caller's context once everything it rests on is committed, or as a
-     * refusal when this shard cannot serve.
+     * Submits a command. The future completes on the caller's context once all state that the response depends on is
+     * committed, or with an error if this shard cannot serve.
      */
     public <R> Future<Outcome<R>> submit(Command<R> command) {
         PendingReply<R> reply = PendingReply.toCaller(vertx, command);
@@ -107,7 +107,7 @@ public final class CoordinatorShard<E> {
     }
 
     private void turn() {
-        turnScheduled.set(false); // Before the inbox is looked at: what comes later schedules a turn of its own.
+        turnScheduled.set(false); // Before draining the inbox, so that a later command schedules another iteration.
         LoadedShard<E> current = serving;
         if (current != null) {
             current.serve(this::next);
@@ -116,7 +116,10 @@ public final class CoordinatorShard<E> {
         }
     }
 
-    /** Clients wait where they hear of a load. One that cannot end for want of a majority must send them to look for a successor. */
+    /**
+     * Clients keep retrying a coordinator that reports loading. If the load is blocked for lack of a majority, they
+     * must look for a new coordinator instead.
+     */
     private Refusal whyNotServing() {
         if (load == null || leadership == null) {
             return ShardRefusals.elsewhere(shard);
@@ -153,7 +156,7 @@ public final class CoordinatorShard<E> {
 
     // ---- leadership; on the shard's context
 
-    /** This node leads the partition in this term: loads the state, unless it is here already. */
+    /** Becomes leader for the given epoch and loads the state, unless it is already loaded. */
     void lead(Leadership term) {
         if (term.equals(leadership)) {
             return;
@@ -163,7 +166,7 @@ public final class CoordinatorShard<E> {
         startLoad(term).begin();
     }
 
-    /** This node does not lead the partition any more. */
+    /** Stops serving because this broker no longer leads the partition. */
     void resign() {
         unload(ShardRefusals.elsewhere(shard));
         leadership = null;
@@ -230,6 +233,6 @@ public final class CoordinatorShard<E> {
             serving.drop(refusal);
             serving = null;
         }
-        wake(); // For what waited behind a commit.
+        wake(); // Serve the commands that queued up during the commit.
     }
 }

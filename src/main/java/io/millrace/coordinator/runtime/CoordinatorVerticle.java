@@ -6,13 +6,13 @@ import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
 
 /**
- * Gives shards their worker context. Deployed with a worker pool of one thread of its own, so that the loading of one shard
- * delays only those that share the instance.
+ * Provides the worker context for shards. Each instance has its own single-threaded worker pool, so loading a shard
+ * delays only the shards on the same instance.
  */
 final class CoordinatorVerticle extends VerticleBase {
     private final Promise<Context> started = Promise.promise();
 
-    /** The context, once this verticle has started. */
+    /** Returns a future that completes with the context once this verticle has started. */
     Future<Context> workerContext() {
         return started.future();
     }

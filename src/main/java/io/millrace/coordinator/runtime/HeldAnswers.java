@@ -10,8 +10,9 @@ import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
 /**
- * Answers that no commit vouches for, held until it is known that the shard was still led here when they were decided. One check is
- * under way at a time; what is decided meanwhile shares the next one, for a check says nothing of the time after its beginning.
+ * Holds responses that no commit backs until this broker is confirmed to have led the shard when they were computed.
+ * One leadership check is in flight at a time. Responses computed meanwhile share the next check, because a check
+ * proves nothing about the time after it started.
  *
  * <p>Owned by the shard's context. Bounded by the requests in flight.
  */
@@ -21,7 +22,7 @@ final class HeldAnswers {
     private List<Answer<?>> waiting = new ArrayList<>();
     private boolean checking;
 
-    /** Each answer goes to {@code release}, with the doubt that the check has left. */
+    /** Each response is passed to {@code release}, together with the error if the leadership check failed. */
     HeldAnswers(Supplier<Future<Optional<Refusal>>> check, BiConsumer<Answer<?>, Optional<Refusal>> release) {
         this.check = check;
         this.release = release;
@@ -31,7 +32,7 @@ final class HeldAnswers {
         waiting.add(answer);
     }
 
-    /** Begins a check for those that wait, unless one is under way. */
+    /** Starts a check for the waiting responses, unless one is in flight. */
     void check() {
         if (checking || waiting.isEmpty()) {
             return;

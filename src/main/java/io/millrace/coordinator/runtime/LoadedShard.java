@@ -26,21 +26,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A state machine in service: decides what waits, has its events appended, and answers once they are committed.
+ * An active state machine: processes queued commands, appends their events, and responds once they are committed.
  *
  * <pre>
- *   due timers, queued commands ─► decide, decide, … ─► one batch ─► append, acks=all ─► answers, effects ─► next turn
+ *   due timers, queued commands ─► decide, decide, … ─► one batch ─► append, acks=all ─► responses, effects ─► repeat
  * </pre>
  *
- * <p>Owned by the shard's context. One turn at a time: while its batch is on its way nothing is decided, and what arrives
- * meanwhile shares the next batch. So whenever something is decided, all that was decided before is committed. When a commit
- * fails the machine knows more than the log; it must be dropped and another one loaded. A turn that appends nothing
- * does not show that this node still leads: where that matters, its answers are {@link HeldAnswers held} while the next turns go on.
+ * <p>Owned by the shard's context. One iteration runs at a time: nothing is processed while its batch is in flight, and
+ * commands that arrive meanwhile share the next batch. Each iteration therefore starts from committed state. If a
+ * commit fails, the state machine is ahead of the log and must be discarded and reloaded. An iteration that appends
+ * nothing does not prove that this broker is still the leader. Where that matters, its responses are {@link HeldAnswers
+ * held} while later iterations proceed.
  */
 final class LoadedShard<E> implements ServingShard {
     private static final Logger LOGGER = LoggerFactory.getLogger(LoadedShard.class);
 
-    /** A turn ends after this many decisions, so that other shards of the worker get theirs. */
+    /** Limits the decisions per iteration, so that other shards on the same worker are not starved. */
     private static final int MAX_DECISIONS_PER_TURN = 500;
 
     private final CoordinatorKind<E> kind;
@@ -53,27 +54,27 @@ final class LoadedShard<E> implements ServingShard {
     private final ShardTimers timers = new ShardTimers();
     private final HeldAnswers held = new HeldAnswers(this::checkTerm, this::releaseUnless);
 
-    /** Everybody the machine has heard of and not answered, or whose answer waits for its commit. */
+    /** Commands that the state machine has received but not completed, or whose response awaits a commit. */
     private final Set<PendingReply<?>> open = Collections.newSetFromMap(new IdentityHashMap<>());
 
-    /** Where the log ends as far as the machine knows it. */
+    /** The log end offset as known to the state machine. */
     private long endOffset;
 
     private boolean committing;
     private boolean dropped;
 
-    /** What becomes of the turns. */
+    /** Callbacks into the owning shard. */
     interface Events {
-        /** A turn is over and its answers are out. */
+        /** Called when an iteration has finished and its responses are released. */
         void turnOver();
 
-        /** The machine is not what the log says any more. */
+        /** Called when the state machine has diverged from the log. */
         void failed(Refusal refusal);
 
-        /** Why it is not sure that this node still leads, see {@link TermCheck}. */
+        /** Confirms that this broker is still the leader, or yields the reason why it cannot. See {@link TermCheck}. */
         Future<Optional<Refusal>> doubt(long deadlineNanos);
 
-        /** An effect has something to tell. */
+        /** Submits the result of an effect. */
         <R> Future<Outcome<R>> submit(Command<R> command);
     }
 
@@ -96,13 +97,13 @@ final class LoadedShard<E> implements ServingShard {
         this.events = events;
     }
 
-    /** The first turn, in which the machine arms its timers. */
+    /** Runs the first iteration, in which the state machine schedules its timers. */
     void begin() {
         long nowMs = clock.nowMs();
         turn((turn, nowNanos) -> decided(turn, machine.loaded(nowMs), nowMs, nowNanos));
     }
 
-    /** Takes the timers that are due and the commands that wait; does nothing while a commit is on its way. */
+    /** Processes expired timers and queued commands. Does nothing while a commit is in flight. */
     void serve(Supplier<@Nullable QueuedCommand<?>> inbox) {
         if (committing) {
             return;
@@ -113,8 +114,8 @@ final class LoadedShard<E> implements ServingShard {
         long nowMs = clock.nowMs();
         turn((turn, nowNanos) -> {
             while (wantsMore(turn)) {
-                // A timer that this turn sets without a delay waits for the next one, so that commands are served
-                // between slices.
+                // A zero-delay timer set in this iteration waits for the next one, so that commands are served between
+                // slices.
                 Optional<TimerKey> due = timers.pollDue(nowNanos - 1);
                 if (due.isEmpty()) {
                     break;
@@ -132,7 +133,7 @@ final class LoadedShard<E> implements ServingShard {
         });
     }
 
-    /** Whether somebody else has written to the log meanwhile; the machine is dropped then. */
+    /** Returns whether another writer has appended to the log, in which case the state machine is discarded. */
     private boolean isOutdated(long foundOffset) {
         if (!kind.othersWrite() || foundOffset == endOffset) {
             return false;
@@ -205,7 +206,7 @@ final class LoadedShard<E> implements ServingShard {
     private void appended(ShardTurn<E> turn, AppendOutcome outcome) {
         if (outcome instanceof AppendOutcome.Appended done) {
             if (isOutdated(done.baseOffset())) {
-                return; // What was decided stands in the log, behind something that it did not know of.
+                return; // The events are in the log, but after records that the state machine has not seen.
             }
             endOffset = done.end().offset();
         }
@@ -262,12 +263,12 @@ final class LoadedShard<E> implements ServingShard {
         return events.submit(command);
     }
 
-    /** When a timer may be due; empty while none is armed. */
+    /** Returns the earliest time at which a timer may expire, or empty if none is scheduled. */
     OptionalLong nextTimerNanos() {
         return committing ? OptionalLong.empty() : timers.nextLookNanos();
     }
 
-    /** Ends the service; everybody who waits is refused, and what was on its way has no effect here any more. */
+    /** Stops serving. Pending commands fail, and the results of in-flight work are ignored. */
     void drop(Refusal refusal) {
         dropped = true;
         machine.unloaded();

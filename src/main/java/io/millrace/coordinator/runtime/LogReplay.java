@@ -17,10 +17,10 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the events of a log from its start to an end that was fixed before, a slice at a time, so that other shards of the
- * same worker get their turns in between. What is part of a transaction, and the markers that end one, reach the machine as such.
+ * Replays a log from its start to a fixed end offset, one slice at a time, so that other shards on the same worker can
+ * run in between. Transactional records and transaction markers are passed to the state machine as such.
  *
- * <p>Confined to the shard's context; blocks for the disk.
+ * <p>Confined to the shard's context. Blocks on disk I/O.
  */
 final class LogReplay<E> {
     private final PartitionLog log;
@@ -46,7 +46,7 @@ final class LogReplay<E> {
         return end.offset();
     }
 
-    /** How many events were handed out. */
+    /** Returns the number of events replayed. */
     long events() {
         return events;
     }
@@ -59,26 +59,26 @@ final class LogReplay<E> {
         return nextOffset >= end.offset();
     }
 
-    /** Hands out the events of the next slice. */
+    /** Replays the next slice. */
     void advance(Consumer<E> apply) throws IOException, CorruptRecordException {
         Outcome<RecordSlice> outcome = log.read(nextOffset, sliceBytes, end, true);
         if (outcome instanceof Outcome.Refused<RecordSlice> refused) {
             restart(refused.refusal().message());
             return;
         }
-        // Not kept between slices: all shards of a node load at the same time, and would hold one buffer each.
+        // Not retained between slices: all shards of a broker load concurrently and would hold one buffer each.
         ByteBuffer buffer;
         try (RecordSlice slice = ((Outcome.Done<RecordSlice>) outcome).value()) {
             buffer = read(slice);
         }
         if (!buffer.hasRemaining()) {
-            nextOffset = end.offset(); // Whatever was left has been compacted away.
+            nextOffset = end.offset(); // The remaining records were removed by compaction.
             return;
         }
         replay(buffer, apply);
     }
 
-    /** The log start may have moved past the place to read from. */
+    /** The log start offset may have advanced past the read position. */
     private void restart(String why) throws IOException {
         if (log.logStartOffset() <= nextOffset) {
             throw new IOException(why);
@@ -108,7 +108,7 @@ final class LogReplay<E> {
                         "the batch after offset " + nextOffset + " has an invalid size of " + sizeBytes);
             }
             if (sizeBytes > buffer.limit() - position) {
-                return; // Cut off by the end of the slice; the next one begins with it.
+                return; // A partial batch at the end of the slice; the next slice starts with it.
             }
             if (!batch.crcIsValid()) {
                 throw new CorruptRecordException(
@@ -136,7 +136,7 @@ final class LogReplay<E> {
         }
     }
 
-    /** What cannot be read costs what it says, and not everything else in the log. */
+    /** Skips an unreadable record, so that it does not prevent the rest of the log from loading. */
     private Optional<E> decode(RecordBatch batch, long offset, ByteBuffer key, @Nullable ByteBuffer value) {
         try {
             Optional<E> event = decode(batch, key, value);

@@ -7,13 +7,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The records that a coordinator could not use while it loaded. They stay in the log, where a Kafka or a later version that knows
- * them finds them. Owned by one load.
+ * Tracks the records that a coordinator skipped while loading. They stay in the log, where Kafka or a later version can
+ * still read them. Owned by one load.
  */
 final class PassedOver {
     private static final Logger LOGGER = LoggerFactory.getLogger(PassedOver.class);
 
-    /** More than these of one log are only counted. */
+    /** Further unreadable records in the same log are counted but not logged. */
     private static final int UNREADABLE_SHOWN = 10;
 
     private final TopicPartition shard;
@@ -28,7 +28,7 @@ final class PassedOver {
         countByKind.merge(kind, 1, Integer::sum);
     }
 
-    /** A record of a known kind whose bytes make no sense, or whose version is a later one. */
+    /** Notes a record of a known type that is malformed or has a newer version. */
     void noteUnreadable(long offset, IllegalArgumentException why) {
         unreadable++;
         if (unreadable <= UNREADABLE_SHOWN) {

@@ -10,8 +10,8 @@ import io.vertx.core.Vertx;
 import io.vertx.core.internal.ContextInternal;
 
 /**
- * Somebody who waits for the answer to a command. Thread-safe because the promise is; the answer arrives on the context that
- * asked. Invariant: the first answer counts.
+ * A caller waiting for the response to a command. Thread-safe; backed by a promise that completes on the caller's
+ * context. The first response wins.
  */
 final class PendingReply<R> implements ReplyToken<R> {
     private final Promise<Outcome<R>> promise;
@@ -22,7 +22,7 @@ final class PendingReply<R> implements ReplyToken<R> {
         this.needsLatest = needsLatest;
     }
 
-    /** A reply to the context this is called on. */
+    /** Creates a reply that completes on the current context. */
     static <R> PendingReply<R> toCaller(Vertx vertx, Command<R> command) {
         return new PendingReply<>(((ContextInternal) vertx.getOrCreateContext()).promise(), command.needsLatest());
     }

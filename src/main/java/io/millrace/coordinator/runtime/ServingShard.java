@@ -5,16 +5,19 @@ import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.Command;
 import io.vertx.core.Future;
 
-/** A shard in service, as seen by its effects. To be used on the shard's context. */
+/** The view of an active shard that its effects use. Must be used on the shard's context. */
 public interface ServingShard {
     TopicPartition topicPartition();
 
-    /** The term in which this node serves the shard. */
+    /** Returns the leader epoch in which this broker serves the shard. */
     int leaderEpoch();
 
-    /** Whether this is still the service that began the effect; if not, another one begins it again where that is needed. */
+    /**
+     * Returns whether the instance that started the effect is still active. If not, its successor restarts the effect
+     * if needed.
+     */
     boolean isServing();
 
-    /** Tells the machine what came of an effect. */
+    /** Reports the result of an effect to the state machine. */
     <R> Future<Outcome<R>> submit(Command<R> command);
 }

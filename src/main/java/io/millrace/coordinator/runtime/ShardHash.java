@@ -2,11 +2,11 @@ package io.millrace.coordinator.runtime;
 
 import io.millrace.common.Invariants;
 
-/** Which partition of an internal topic holds the state of a group or of a transactional id: Kafka's rule. Pure. */
+/** Maps a group ID or transactional ID to a partition of an internal topic, using Kafka's formula. Pure. */
 public final class ShardHash {
     private ShardHash() {}
 
-    /** The partition of {@code key} among {@code partitions}. */
+    /** Returns the partition for {@code key}, given the partition count. */
     public static int partitionOf(String key, int partitions) {
         Invariants.check(partitions > 0, "partitions=%d", partitions);
         int hash = key.hashCode();

@@ -15,15 +15,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The loading of one shard: replays its log into a fresh state machine, waits until all of it is committed, hands the
- * machine over. Tries again when the log cannot be read.
+ * Loads one shard: replays its log into a new state machine, waits until all of it is committed, and hands the state
+ * machine over. Retries if the log cannot be read.
  *
- * <p>Owned by the shard's context; one attempt after the other.
+ * <p>Owned by the shard's context. Attempts run sequentially.
  */
 final class ShardLoad<E> {
     private static final Logger LOGGER = LoggerFactory.getLogger(ShardLoad.class);
 
-    /** How long to wait before the log is tried again. */
+    /** The backoff before retrying a failed load. */
     private static final long RETRY_MS = 1_000;
 
     private final CoordinatorKind<E> kind;
@@ -36,15 +36,15 @@ final class ShardLoad<E> {
     private final Loaded<E> onLoaded;
     private boolean cancelled;
 
-    /** The machine of the current attempt, until it is handed over. */
+    /** The state machine of the current attempt, until it is handed over. */
     private @Nullable Coordinator<E> loading;
 
-    /** Receives what was loaded. */
+    /** Receives the loaded state machine. */
     interface Loaded<E> {
         void accept(Coordinator<E> machine, HostedPartition partition, long endOffset);
     }
 
-    /** A machine on its way from the log's start to its end. */
+    /** One attempt to replay the log into a state machine. */
     private record Attempt<E>(
             HostedPartition partition, Coordinator<E> machine, LogReplay<E> replay, long beganNanos) {}
 
@@ -67,7 +67,7 @@ final class ShardLoad<E> {
         this.onLoaded = onLoaded;
     }
 
-    /** Loads at once when there is little to read, otherwise in slices of the context's time. */
+    /** Starts loading. A short log loads immediately, and a longer one in slices that yield the context. */
     void begin() {
         if (cancelled) {
             return;
@@ -75,7 +75,9 @@ final class ShardLoad<E> {
         Optional<HostedPartition> open =
                 partitions.find(leadership.topicId(), shard.partition()).filter(this::servesThisTerm);
         if (open.isEmpty()) {
-            beginIn(RETRY_MS); // Hosting has not opened it, or has moved on to another term: the image will tell.
+            beginIn(
+                    RETRY_MS); // The partition is not open yet or has a different leader epoch. A metadata image will
+                               // follow.
             return;
         }
         HostedPartition partition = open.get();
@@ -86,7 +88,7 @@ final class ShardLoad<E> {
         step(new Attempt<>(partition, machine, replay, clock.nowNanos()));
     }
 
-    /** As {@link #begin}, after a while. */
+    /** Like {@link #begin}, after a delay. */
     void beginIn(long delayMs) {
         dropAttempt();
         vertx.setTimer(delayMs, ignored -> begin());

@@ -4,7 +4,10 @@ import io.millrace.common.Refusal;
 import io.millrace.common.Refusal.Reason;
 import io.millrace.common.TopicPartition;
 
-/** What a shard says when it cannot serve, with Kafka's reasons, so that clients know whether to look for another. */
+/**
+ * The errors of a shard that cannot serve. They use Kafka's error codes, so that clients know whether to look for a new
+ * coordinator.
+ */
 final class ShardRefusals {
     private ShardRefusals() {}
 
@@ -38,12 +41,12 @@ final class ShardRefusals {
                         + doubt.message());
     }
 
-    /** Why a decision does not hold whose events could not be committed. */
+    /** Returns the error for a decision whose events could not be committed. */
     static Refusal notCommitted(TopicPartition shard, Refusal append) {
         Reason reason = switch (append.reason()) {
             case NOT_LEADER, SEPARATED, STORAGE_ERROR, SHUTTING_DOWN -> Reason.NOT_COORDINATOR;
             case MESSAGE_TOO_LARGE, RECORD_LIST_TOO_LARGE -> Reason.UNKNOWN_SERVER_ERROR;
-            case POLICY_VIOLATION -> Reason.POLICY_VIOLATION; // A mirror: it will say the same to whoever asks again.
+            case POLICY_VIOLATION -> Reason.POLICY_VIOLATION; // A mirror topic: a retry would get the same error.
             default -> Reason.COORDINATOR_NOT_AVAILABLE;
         };
         return new Refusal(reason, "Failed to commit the coordinator state to " + shard + ": " + append.message());

@@ -9,11 +9,11 @@ import java.util.OptionalLong;
 import java.util.PriorityQueue;
 
 /**
- * The armed timers of one shard, by monotonic deadlines.
+ * The scheduled timers of one shard, ordered by monotonic deadline.
  *
- * <p>Owned by the shard's context. A deadline that moves back, as sessions do at each heartbeat, costs a map entry and no
- * sorting: the queue still holds the earlier deadline and finds the later one when it comes to it. Bounded by a small
- * multiple of the armed timers.
+ * <p>Owned by the shard's context. Postponing a deadline, as sessions do on every heartbeat, updates a map entry
+ * without reordering the queue: the queue keeps the earlier deadline and finds the later one when it expires. Bounded
+ * by a small multiple of the number of scheduled timers.
  */
 final class ShardTimers {
     private static final int STALE_ALLOWANCE = 64;
@@ -22,7 +22,7 @@ final class ShardTimers {
     private final PriorityQueue<Queued> queue =
             new PriorityQueue<>((one, other) -> Long.signum(one.deadlineNanos() - other.deadlineNanos()));
 
-    /** When a timer is due, and the earliest time at which the queue looks at it. */
+    /** A timer's deadline, and the time of its earliest queue entry. */
     private static final class Armed {
         private long deadlineNanos;
         private long queuedNanos;
@@ -31,10 +31,10 @@ final class ShardTimers {
     private record Queued(TimerKey key, long deadlineNanos) {}
 
     /**
-     * Arms or disarms a timer.
+     * Schedules or cancels a timer.
      *
-     * @param nowMs the wall-clock time by which the change speaks of deadlines
-     * @param nowNanos the same moment on the monotonic clock
+     * @param nowMs the current wall-clock time, the clock that the change's deadline uses
+     * @param nowNanos the same instant on the monotonic clock
      */
     void change(TimerChange change, long nowMs, long nowNanos) {
         if (change instanceof TimerChange.Schedule schedule) {
@@ -70,7 +70,7 @@ final class ShardTimers {
         }
     }
 
-    /** Takes out one timer that is due, the earliest first. */
+    /** Removes and returns the earliest expired timer. */
     Optional<TimerKey> pollDue(long nowNanos) {
         Queued next = queue.peek();
         while (next != null && next.deadlineNanos() - nowNanos <= 0) {
@@ -88,13 +88,13 @@ final class ShardTimers {
         return Optional.empty();
     }
 
-    /** When to look again: not after the earliest deadline, perhaps before it. */
+    /** Returns when to poll next, which is at or before the earliest deadline. */
     OptionalLong nextLookNanos() {
         Queued next = queue.peek();
         return next == null ? OptionalLong.empty() : OptionalLong.of(next.deadlineNanos());
     }
 
-    /** Entries of the queue, stale ones included. */
+    /** Returns the number of queue entries, including stale ones. */
     int queuedCount() {
         return queue.size();
     }

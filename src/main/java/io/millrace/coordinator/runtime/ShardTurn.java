@@ -17,15 +17,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The decisions that one turn of a shard takes together: their events as batches to append, and the answers to release
- * and effects to begin once those are committed.
+ * The decisions of one shard iteration: their events as batches to append, and the responses and effects to release
+ * once those are committed.
  *
- * <p>Confined to the shard's context. Normally one batch; more where events are part of transactions, whose batches name the
- * producer, and where a decision alone is larger than a batch may be, and then cut between events. What is appended together
- * becomes part of the log together.
+ * <p>Confined to the shard's context. There is normally one batch. There are more if events are transactional, because
+ * those batches carry the producer ID, or if a single decision exceeds the maximum batch size and is split between
+ * events. Batches that are appended together enter the log atomically.
  */
 final class ShardTurn<E> {
-    /** Room for what a record needs besides its key and value. */
+    /** The allowance for the bytes of a record other than its key and value. */
     private static final int RECORD_OVERHEAD_BYTES = 40;
 
     private final EventCodec<E> codec;
@@ -96,24 +96,24 @@ final class ShardTurn<E> {
         finishedBytes += batch.remaining();
     }
 
-    /** How many decisions were added. */
+    /** Returns the number of decisions added. */
     int decisions() {
         return decisions;
     }
 
-    /** Whether anything is appended for them; known once {@link #nextBatches} was asked. */
+    /** Returns whether the decisions append anything. Valid after {@link #nextBatches} has been called. */
     boolean hasEvents() {
         return finishedBytes > 0;
     }
 
-    /** Whether one more usual decision fits. */
+    /** Returns whether another decision of typical size fits. */
     boolean hasRoom() {
         return finishedBytes + current.sizeBytes() < maxBatchBytes / 2;
     }
 
     /**
-     * The next batches to append, in order and together: as many as are no larger than one batch may be, or a single one. Empty
-     * when all have been taken.
+     * Returns the next batches to append together, in order: as many as fit in the maximum batch size, and at least
+     * one. Empty when none remain.
      */
     Optional<ByteBuffer> nextBatches() {
         startBatch(Framing.PLAIN);

@@ -6,14 +6,17 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import java.util.Optional;
 
-/** Port to whether a leader still is one: a node that was cut off or frozen cannot tell by itself. Thread-safe in every implementation. */
+/**
+ * Confirms that a leader is still current, which a partitioned or paused broker cannot determine locally.
+ * Implementations are thread-safe.
+ */
 @FunctionalInterface
 public interface TermCheck {
     /**
-     * Finds out that no later leader had committed anything to the partition when this was called.
+     * Verifies that no later leader had committed anything to the partition at the time of the call.
      *
-     * @param deadlineNanos monotonic time after which it is given up
-     * @return on {@code caller}, why that is not sure; never fails
+     * @param deadlineNanos the monotonic time at which the check times out
+     * @return a future that completes on {@code caller} with the error if leadership is unconfirmed; never fails
      */
     Future<Optional<Refusal>> doubt(Context caller, HostedPartition partition, int leaderEpoch, long deadlineNanos);
 }

@@ -6,12 +6,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A member that wants partitions. Immutable.
+ * A group member as input to an assignor. Immutable.
  *
- * @param instanceId orders static members the same way after a restart
- * @param rackId where it runs; empty when it did not say
- * @param topics existing topics that it subscribes to
- * @param current its last target, to be disturbed as little as possible
+ * @param instanceId keeps the order of static members stable across restarts
+ * @param rackId the member's rack, or empty if not reported
+ * @param topics the existing topics that it subscribes to
+ * @param current its previous target assignment, to be preserved as far as possible
  */
 public record Assignee(
         String memberId,
@@ -19,7 +19,7 @@ public record Assignee(
         Optional<String> rackId,
         Set<TopicId> topics,
         PartitionSet current) {
-    /** Static members by their instances, then the others: those whose place lasts longest come first, as in Kafka. */
+    /** Static members by instance ID, then dynamic members, so that the most stable members come first, as in Kafka. */
     static final Comparator<Assignee> ORDER = Comparator.comparing(
                     (Assignee member) -> member.instanceId().isEmpty())
             .thenComparing(member -> member.instanceId().orElse(member.memberId()));

@@ -7,7 +7,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 
-/** A member and what it is given while an assignment is made. Confined to one assignment. */
+/** A member and the partitions assigned to it so far. Confined to one assignment computation. */
 final class Load {
     private final Assignee member;
     private final Map<TopicId, Deque<Integer>> partitions = new HashMap<>();
@@ -26,7 +26,7 @@ final class Load {
         count++;
     }
 
-    /** Gives away the partition of a topic that it got last; -1 when it has none. */
+    /** Removes and returns the most recently assigned partition of a topic, or -1 if there is none. */
     int removeLast(TopicId topic) {
         Deque<Integer> ofTopic = partitions.get(topic);
         if (ofTopic == null || ofTopic.isEmpty()) {
@@ -44,7 +44,7 @@ final class Load {
         return count;
     }
 
-    /** Whether it runs in one of these racks. */
+    /** Returns whether the member is in one of these racks. */
     boolean isIn(Set<String> racks) {
         return member.rackId().map(racks::contains).orElse(false);
     }

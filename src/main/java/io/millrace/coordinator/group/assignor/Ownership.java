@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Set;
 
-/** Which partitions have an owner while a uniform assignment is made. Confined to one assignment. */
+/** Tracks partition ownership while a uniform assignment is computed. Confined to that computation. */
 final class Ownership {
     private static final Comparator<Load> LEAST_FIRST =
             Comparator.comparingInt(Load::count).thenComparing(Load::memberId);
@@ -24,7 +24,7 @@ final class Ownership {
         partitionCounts.forEach((topic, count) -> owned.put(topic, new BitSet(count)));
     }
 
-    /** Lets a member keep what it has, as far as it subscribes to it, it exists, and nobody else keeps it. */
+    /** Lets a member keep its current partitions that still exist, are still subscribed, and have no other owner. */
     void keep(Load load) {
         load.current().byTopic().forEach((topic, partitions) -> {
             if (load.mayHave(topic)) {
@@ -42,8 +42,8 @@ final class Ownership {
     }
 
     /**
-     * Gives what nobody has to whoever has least among those in a rack of its replicas. Nobody gets more than an equal share by
-     * that: records from nearby are not worth unequal loads.
+     * Assigns each unowned partition to the least loaded member in a rack that has a replica of it. No member gets more
+     * than an equal share this way, because balance takes priority over locality.
      */
     void handOutNearby(Map<TopicId, List<Load>> subscribers, PartitionRacks racks, int memberCount) {
         int total =
@@ -65,7 +65,10 @@ final class Ownership {
         });
     }
 
-    /** Gives what nobody has to whoever has least; topics with few subscribers first, for they have no choice. */
+    /**
+     * Assigns each unowned partition to the least loaded subscriber. Topics with few subscribers are the most
+     * constrained and go first.
+     */
     void handOut(Map<TopicId, List<Load>> subscribers) {
         partitionCounts.keySet().stream()
                 .sorted(Comparator.comparingInt((TopicId topic) ->
@@ -89,7 +92,10 @@ final class Ownership {
         }
     }
 
-    /** Moves partitions one by one from whoever has most to who has at least two less; each move makes the loads more equal. */
+    /**
+     * Moves partitions one at a time from the most loaded member to one with at least two fewer. Every move improves
+     * the balance.
+     */
     void balance(List<Load> loads, Map<TopicId, List<Load>> subscribers) {
         long budget =
                 partitionCounts.values().stream().mapToLong(Integer::longValue).sum() * Math.max(1, loads.size());

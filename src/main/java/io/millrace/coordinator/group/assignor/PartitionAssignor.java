@@ -4,17 +4,17 @@ import io.millrace.common.TopicId;
 import java.util.Collection;
 import java.util.Map;
 
-/** A way to divide partitions among members. Stateless, and the same result for the same input. */
+/** A strategy for assigning partitions to members. Stateless and deterministic. */
 public interface PartitionAssignor {
-    /** Name that members ask for it by. */
+    /** Returns the name by which members select this assignor. */
     String name();
 
     /**
-     * Divides every partition of every subscribed topic among the members that subscribe to it.
+     * Assigns every partition of every subscribed topic to one of its subscribers.
      *
-     * @param partitionCounts of every topic that somebody subscribes to
-     * @param racks of replicas; whoever looks at them prefers members in one of these racks
-     * @return a target for each member, by member id
+     * @param partitionCounts the partition count of every subscribed topic
+     * @param racks the racks of the replicas; a rack-aware assignor prefers members in these racks
+     * @return the target assignment by member ID
      */
     Map<String, PartitionSet> assign(
             Collection<Assignee> members, Map<TopicId, Integer> partitionCounts, PartitionRacks racks);

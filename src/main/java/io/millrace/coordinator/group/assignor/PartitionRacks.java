@@ -3,12 +3,12 @@ package io.millrace.coordinator.group.assignor;
 import io.millrace.common.TopicId;
 import java.util.Set;
 
-/** In which racks a partition has replicas. Implementations answer from an immutable snapshot of the metadata. */
+/** Looks up the racks of a partition's replicas. Implementations use an immutable metadata snapshot. */
 @FunctionalInterface
 public interface PartitionRacks {
-    /** Nobody said where anything is. */
+    /** No rack information. */
     PartitionRacks UNKNOWN = (topic, partition) -> Set.of();
 
-    /** Empty when it is not known. */
+    /** Returns the racks, or an empty set if unknown. */
     Set<String> of(TopicId topic, int partition);
 }

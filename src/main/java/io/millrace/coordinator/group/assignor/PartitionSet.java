@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
 
-/** Partitions by topic, both in a fixed order, so that equal sets become equal records. Immutable. */
+/** A set of partitions by topic. Both are sorted, so that equal sets serialize to equal records. Immutable. */
 public final class PartitionSet {
     private static final Comparator<TopicId> BY_BITS =
             Comparator.comparingLong(TopicId::mostSignificantBits).thenComparingLong(TopicId::leastSignificantBits);
@@ -24,23 +24,23 @@ public final class PartitionSet {
         this.byTopic = byTopic;
     }
 
-    /** Collects partitions one by one. Confined to its maker. */
+    /** Builds a partition set. Not thread-safe. */
     public static final class Builder {
         private final Map<TopicId, SortedSet<Integer>> byTopic = new TreeMap<>(BY_BITS);
 
-        /** Adds one partition; it may be there already. */
+        /** Adds a partition, ignoring duplicates. */
         public Builder add(TopicId topic, int partition) {
             byTopic.computeIfAbsent(topic, unused -> new TreeSet<>()).add(partition);
             return this;
         }
 
-        /** Adds partitions of a topic; none of them is fine. */
+        /** Adds partitions of a topic. The collection may be empty. */
         public Builder addAll(TopicId topic, Collection<Integer> partitions) {
             partitions.forEach(partition -> add(topic, partition));
             return this;
         }
 
-        /** What was collected; the builder must not be used any more. */
+        /** Builds the set. The builder must not be used afterwards. */
         public PartitionSet build() {
             return byTopic.isEmpty() ? EMPTY : new PartitionSet(byTopic);
         }
@@ -50,7 +50,7 @@ public final class PartitionSet {
         return new Builder();
     }
 
-    /** By topic, ascending; a view. */
+    /** Returns a view of the partitions by topic, in ascending order. */
     public Map<TopicId, SortedSet<Integer>> byTopic() {
         return Collections.unmodifiableMap(byTopic);
     }
@@ -68,7 +68,7 @@ public final class PartitionSet {
         return byTopic.values().stream().mapToInt(Collection::size).sum();
     }
 
-    /** The partitions that a condition holds for. */
+    /** Returns the partitions that match the predicate. */
     public PartitionSet filter(BiPredicate<TopicId, Integer> keep) {
         Builder kept = builder();
         byTopic.forEach((topic, partitions) -> partitions.stream()

@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Gives each member a run of neighbouring partitions of each topic, in the order of the members' names: topics with as many
- * partitions and the same subscribers are divided alike, so that records with one key end up at one member. That
- * leaves no choice, so racks are not looked at.
+ * Assigns each member a contiguous range of each topic's partitions, in member order. Topics with the same partition
+ * count and subscribers are co-partitioned, so records with the same key go to the same member. This fully determines
+ * the assignment, so racks are ignored.
  */
 public final class RangeAssignor implements PartitionAssignor {
     @Override
@@ -41,7 +41,7 @@ public final class RangeAssignor implements PartitionAssignor {
         return result;
     }
 
-    /** The first members get one more when the division leaves a rest. */
+    /** If the partitions do not divide evenly, the first members get one extra. */
     private static int start(int index, int partitionCount, int subscriberCount) {
         int each = partitionCount / subscriberCount;
         int rest = partitionCount % subscriberCount;

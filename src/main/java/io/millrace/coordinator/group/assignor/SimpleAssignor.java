@@ -11,8 +11,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Spreads partitions over the members of a share group, where a partition may be with several of them: nobody is without one, no
- * partition is without somebody who wants it, and both have as few as that takes. What fits stays. Stateless.
+ * Assigns partitions to the members of a share group, where several members may share a partition. Every member gets a
+ * partition and every partition gets a subscriber, with as little sharing as possible. Existing assignments are kept
+ * where they fit. Stateless.
  */
 public final class SimpleAssignor {
     public static final String NAME = "simple";
@@ -20,9 +21,9 @@ public final class SimpleAssignor {
     private record Place(TopicId topic, int partition) {}
 
     /**
-     * Who gets what.
+     * Computes the assignment by member ID.
      *
-     * @param partitions that there are, by topic
+     * @param partitions the available partitions, by topic
      */
     public Map<String, PartitionSet> assign(List<Assignee> members, Map<TopicId, ? extends Set<Integer>> partitions) {
         Map<Place, Set<String>> sharers = new LinkedHashMap<>();
@@ -78,7 +79,7 @@ public final class SimpleAssignor {
         });
     }
 
-    /** To the member that has fewest. */
+    /** Assigns the partition to the member with the fewest partitions. */
     private static void give(
             Place place, Set<String> sharers, Map<String, List<Place>> given, Map<String, Assignee> members) {
         given.keySet().stream()
@@ -92,7 +93,7 @@ public final class SimpleAssignor {
                 });
     }
 
-    /** The partition that fewest share. */
+    /** Assigns the member the partition that the fewest members share. */
     private static void join(Assignee member, List<Place> own, Map<Place, Set<String>> sharers) {
         sharers.entrySet().stream()
                 .filter(entry -> member.topics().contains(entry.getKey().topic()))

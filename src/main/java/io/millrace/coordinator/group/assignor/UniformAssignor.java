@@ -7,10 +7,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Gives every member as equal a number of partitions as the subscriptions allow, and moves as few as that takes.
+ * Balances partition counts across members as evenly as the subscriptions allow, moving as few partitions as possible.
  *
- * <p>Four steps: everybody keeps what it has and may have; what nobody has goes to members in a rack of its replicas, up to an
- * equal share; then to whoever may have it and has least; then partitions move from those with most to those with at least two less, until nobody gains by it.
+ * <p>There are four steps. Members keep their current partitions that are still valid. Unowned partitions go to members
+ * in the rack of a replica, up to an equal share. The rest go to the least loaded subscriber. Finally, partitions move
+ * from the most loaded members to members with at least two fewer, until no move improves the balance.
  */
 public final class UniformAssignor implements PartitionAssignor {
     @Override

@@ -1,6 +1,6 @@
 /**
- * Server-side assignment for the consumer protocol (KIP-848): who is to own which partitions, as a pure function of
- * subscriptions, topics and what everybody has now. Stateless. May depend on common only.
+ * Server-side assignors for the consumer protocol (KIP-848). The target assignment is a pure function of the
+ * subscriptions, the topics and the current assignment. Stateless. May depend on common only.
  */
 @NullMarked
 package io.millrace.coordinator.group.assignor;

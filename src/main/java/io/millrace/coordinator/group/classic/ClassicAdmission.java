@@ -6,9 +6,10 @@ import io.millrace.coordinator.group.shared.GroupRefusals;
 import java.util.Optional;
 
 /**
- * Whether a request comes from a member of the group: the member, or why not. Stateless.
+ * Validates that a request comes from a member of the group, and returns the member or an error. Stateless.
  *
- * <p>A static member is known by its instance id; another member id with it is an older incarnation, which is fenced.
+ * <p>A static member is identified by its instance ID. A different member ID with that instance ID is an older
+ * incarnation and is fenced.
  */
 public final class ClassicAdmission {
     private ClassicAdmission() {}
@@ -33,7 +34,7 @@ public final class ClassicAdmission {
                 .orElseGet(() -> new Outcome.Refused<>(GroupRefusals.stranger(group.groupId(), memberId)));
     }
 
-    /** As the other, for a member that says which generation it is in. */
+    /** Validates the member and also its generation. */
     static Outcome<ClassicMember> ofMember(
             ClassicGroup group, String memberId, Optional<String> instanceId, int generationId) {
         Outcome<ClassicMember> admission = ofMember(group, memberId, instanceId);

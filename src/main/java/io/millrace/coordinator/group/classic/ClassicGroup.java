@@ -26,10 +26,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A group whose members divide the partitions among themselves, or that only keeps offsets: its generation and the phase of
- * its rebalance. Owned by the worker of its coordinator shard.
+ * A group that uses the classic protocol (client-side assignment) or only stores offsets, with its generation and
+ * rebalance state. Owned by the worker of its coordinator shard.
  *
- * <p>Durable is what {@link #restore} is given; a rebalance under way and everything parked in it is soft.
+ * <p>The state passed to {@link #restore} is durable. A rebalance in progress and its pending responses are soft state.
  */
 public final class ClassicGroup implements Group {
     private static final Logger log = LoggerFactory.getLogger(ClassicGroup.class);
@@ -41,7 +41,7 @@ public final class ClassicGroup implements Group {
     private String protocolType = "";
     private String protocolName = "";
     private int generationId;
-    /** When the group became empty; negative when the record that says so is from a broker that did not know. */
+    /** When the group became empty. Negative if the broker that wrote the record did not store the time. */
     private long emptySinceMs = -1;
 
     private Optional<Set<String>> subscribedTopics = Optional.empty();
@@ -52,7 +52,7 @@ public final class ClassicGroup implements Group {
         this.groupId = groupId;
     }
 
-    /** Takes over a stored generation: live, when it is stored, and in replay. */
+    /** Applies a stored generation, both when it is written and during replay. */
     public void restore(ClassicGroupSnapshot snapshot) {
         protocolType = snapshot.protocolType();
         generationId = snapshot.generationId();
@@ -79,7 +79,7 @@ public final class ClassicGroup implements Group {
                 + history.heapBytes();
     }
 
-    /** The size of the member that a join would update or replace; empty if the join is a new member's. */
+    /** Returns the size of the member that a join would update or replace, or empty for a new member. */
     public OptionalLong sizeOfJoining(JoinGroup join) {
         return members.byId(join.memberId())
                 .or(() -> join.groupInstanceId().flatMap(members::byInstance))
@@ -87,7 +87,7 @@ public final class ClassicGroup implements Group {
                 .orElse(OptionalLong.empty());
     }
 
-    /** The bytes by which the group grows if it stores these assignments. */
+    /** Returns the number of bytes by which these assignments would grow the group. */
     public long growthByAssignments(Map<String, OpaqueBytes> assignments) {
         return members.all().stream()
                 .mapToLong(member -> GroupSizes.of(assignments.getOrDefault(member.id(), OpaqueBytes.EMPTY))
@@ -95,7 +95,7 @@ public final class ClassicGroup implements Group {
                 .sum();
     }
 
-    /** The group as it is to be stored, with these assignments by member id. */
+    /** Returns the group metadata to store, with these assignments by member ID. */
     ClassicGroupSnapshot snapshot(Map<String, OpaqueBytes> assignments, long nowMs) {
         return new ClassicGroupSnapshot(
                 protocolType,
@@ -109,7 +109,7 @@ public final class ClassicGroup implements Group {
                         .toList());
     }
 
-    /** The group as it is to be stored when its last member has gone. */
+    /** Returns the group metadata to store after the last member has left. */
     ClassicGroupSnapshot emptySnapshot(long nowMs) {
         Invariants.check(members.isEmpty(), "group %s must be empty but has members", groupId);
         return new ClassicGroupSnapshot(
@@ -126,7 +126,7 @@ public final class ClassicGroup implements Group {
         }
     }
 
-    /** Begins the next generation with everybody in it. */
+    /** Starts the next generation with all current members. */
     void beginGeneration() {
         generationId++;
         protocolName = ProtocolVotes.winner(members.all());
@@ -137,13 +137,13 @@ public final class ClassicGroup implements Group {
         become(GroupState.COMPLETING_REBALANCE, members.count() + " members joined");
     }
 
-    /** Begins a rebalance in which every member has to join again. */
+    /** Starts a rebalance in which every member must rejoin. */
     void beginRebalance(String reason) {
         members.pendingSyncs().clear();
         become(GroupState.PREPARING_REBALANCE, reason);
     }
 
-    /** Waits for more members than those that are there, in the rebalance that has just begun. */
+    /** Sets the initial delay, during which the rebalance waits for additional members. */
     void gather(InitialRebalanceDelay newGathering) {
         initialDelay = newGathering;
     }
@@ -154,7 +154,7 @@ public final class ClassicGroup implements Group {
         state = next;
     }
 
-    /** Whether somebody with these protocols can be a member together with those who are. */
+    /** Returns whether these protocols are compatible with those of the current members. */
     boolean supports(String joinProtocolType, List<MemberProtocol> protocols) {
         if (members.isEmpty()) {
             return !joinProtocolType.isEmpty() && !protocols.isEmpty();
@@ -172,7 +172,7 @@ public final class ClassicGroup implements Group {
         return history;
     }
 
-    /** The initial delay of a group that was empty; absent in every other rebalance. */
+    /** Returns the initial rebalance delay. Present only if the group was empty before this rebalance. */
     Optional<InitialRebalanceDelay> initialDelay() {
         return Optional.ofNullable(initialDelay);
     }
@@ -185,7 +185,7 @@ public final class ClassicGroup implements Group {
         return generationId;
     }
 
-    /** Topics of the generation; empty where they are not known. */
+    /** Returns the topics subscribed in this generation, or an empty set if unknown. */
     public Set<String> subscribedTopics() {
         return subscribedTopics.orElse(Set.of());
     }
@@ -223,7 +223,7 @@ public final class ClassicGroup implements Group {
 
     @Override
     public Optional<Refusal> admitPosition(OffsetCommit commit, OffsetCommit.Position position) {
-        return Optional.empty(); // Its generation speaks for all partitions.
+        return Optional.empty(); // The generation check covers all partitions.
     }
 
     @Override
@@ -234,7 +234,8 @@ public final class ClassicGroup implements Group {
         if (commit.generationId() < 0
                 && commit.memberId().isEmpty()
                 && commit.groupInstanceId().isEmpty()) {
-            return state == GroupState.EMPTY || commit.transaction().isPresent() // Old versions of it know no members.
+            return state == GroupState.EMPTY
+                            || commit.transaction().isPresent() // Old versions of the request carry no member ID.
                     ? Optional.empty()
                     : refusal(
                             Reason.UNKNOWN_MEMBER_ID,

@@ -13,9 +13,12 @@ import io.millrace.coordinator.group.shared.MemberIds;
 import io.millrace.coordinator.group.shared.RebalanceCause;
 import java.util.Optional;
 
-/** Joins of classic groups, by strangers and by members. Stateless; changes the groups of its worker. */
+/** Handles JoinGroup for classic groups, from new and existing members. Stateless; mutates the groups of its worker. */
 public final class ClassicJoin {
-    /** How long the first join of a member stays parked: a client that is gone by then would otherwise never be noticed. */
+    /**
+     * How long a new member's first join may stay pending. Without this timeout, a client that has gone away would
+     * never be detected.
+     */
     public static final int FIRST_JOIN_PATIENCE_MS = 300_000;
 
     private final GroupSettings.Classic settings;
@@ -51,7 +54,7 @@ public final class ClassicJoin {
         }
     }
 
-    /** Refuses what no group would take. */
+    /** Rejects a request that is invalid for any group. */
     public Optional<Refusal> admit(JoinGroup join) {
         boolean inRange = join.sessionTimeoutMs() >= settings.minSessionTimeoutMs()
                 && join.sessionTimeoutMs() <= settings.maxSessionTimeoutMs();
@@ -65,7 +68,7 @@ public final class ClassicJoin {
                         + " (group.min.session.timeout.ms, group.max.session.timeout.ms)."));
     }
 
-    /** In a rebalance those who came first stay, so that a group over its limit shrinks to it. */
+    /** During a rebalance the first members to join are kept, so that an oversized group shrinks to the limit. */
     private boolean hasRoom(ClassicGroup group, String memberId) {
         Optional<ClassicMember> known = group.members().byId(memberId);
         return switch (group.state()) {
@@ -78,7 +81,7 @@ public final class ClassicJoin {
         };
     }
 
-    /** A group that was loaded with more members than it may have shrinks in a rebalance. */
+    /** Starts a rebalance to shrink a loaded group that exceeds the maximum size. */
     public void loaded(ClassicGroup group, Turn<GroupEvent> turn) {
         int count = group.members().count();
         if (count > settings.maxSize()) {
@@ -135,8 +138,8 @@ public final class ClassicJoin {
     }
 
     /**
-     * A member that is told the current generation keeps it; otherwise everybody joins again. A leader that joins a stable
-     * group wants a rebalance: it has seen something the coordinator does not know, such as new partitions.
+     * Either returns the current generation to the member or starts a rebalance. A leader that rejoins a stable group
+     * always triggers one, because it has seen a change unknown to the coordinator, such as new partitions.
      */
     private void rejoin(
             ClassicGroup group,

@@ -13,7 +13,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Members that go of their own will, or that an administrator removes. Stateless; changes the groups of its worker. */
+/**
+ * Handles members that leave voluntarily or are removed by an administrator. Stateless; mutates the groups of its
+ * worker.
+ */
 public final class ClassicLeave {
     private final ClassicRemoval removal;
 
@@ -31,7 +34,7 @@ public final class ClassicLeave {
         turn.answer(replyTo, new LeaveGroup.Reply(left));
     }
 
-    /** What leaving a group that is not there comes to: every member is unknown. */
+    /** Returns the response for a group that does not exist: every member is unknown. */
     public static LeaveGroup.Reply ofUnknownGroup(LeaveGroup leave) {
         return new LeaveGroup.Reply(leave.members().stream()
                 .map(leaving -> new LeaveGroup.LeftMember(

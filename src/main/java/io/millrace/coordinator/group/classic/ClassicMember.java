@@ -19,9 +19,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A member of a classic group, with the answers it waits for. Owned by its group.
+ * A member of a classic group, with its pending responses. Owned by its group.
  *
- * <p>At most one join and one sync are parked: a second one takes the place of the first, which is refused.
+ * <p>At most one join and one sync are pending. A second request replaces the first, which fails.
  */
 public final class ClassicMember {
     private final String id;
@@ -32,7 +32,7 @@ public final class ClassicMember {
     private List<MemberProtocol> protocols;
     private OpaqueBytes assignment = OpaqueBytes.EMPTY;
     private boolean unheard;
-    /** Wall-clock time of its last sign of life; 0 before the first. */
+    /** The wall-clock time at which the member was last seen, or 0 if never. */
     private long lastHeardMs;
 
     private @Nullable ReplyToken<JoinGroup.Reply> parkedJoin;
@@ -53,7 +53,7 @@ public final class ClassicMember {
         this.protocols = protocols;
     }
 
-    /** A member that joins for the first time and does not know whether it is in. */
+    /** Creates a new member whose first join has not completed. */
     static ClassicMember joining(String id, JoinGroup join) {
         ClassicMember member = new ClassicMember(
                 id,
@@ -66,7 +66,7 @@ public final class ClassicMember {
         return member;
     }
 
-    /** A member of a consumer group that becomes a classic group. */
+    /** Creates a member for a consumer group that is downgraded to a classic group. */
     public static ClassicMember converted(String id, ConsumerMemberSpec spec, ClassicMemberMetadata face) {
         return new ClassicMember(
                 id,
@@ -77,7 +77,7 @@ public final class ClassicMember {
                 face.protocols());
     }
 
-    /** A member as it was stored; of its protocols only the chosen one is known. */
+    /** Restores a stored member. Only its selected protocol is known. */
     static ClassicMember stored(ClassicGroupSnapshot.Member stored, String protocolName) {
         ClassicMember member = new ClassicMember(
                 stored.memberId(),
@@ -90,7 +90,7 @@ public final class ClassicMember {
         return member;
     }
 
-    /** The same static member after its client was restarted: under another id, with the assignment it had. */
+    /** Returns this static member after a client restart, with a new member ID and the same assignment. */
     ClassicMember restarted(String newId, JoinGroup join) {
         ClassicMember member = new ClassicMember(
                 newId, instanceId, join.client(), join.rebalanceTimeoutMs(), join.sessionTimeoutMs(), join.protocols());
@@ -104,12 +104,12 @@ public final class ClassicMember {
         protocols = join.protocols();
     }
 
-    /** Only while the member is in no group, which has counted its size. */
+    /** Sets the assignment. Valid only before the member is added to a group, which accounts for its size. */
     public void assign(OpaqueBytes newAssignment) {
         assignment = newAssignment;
     }
 
-    /** Parks a join until the generation begins. */
+    /** Defers the join response until the generation starts. */
     void park(ReplyToken<JoinGroup.Reply> join, Turn<GroupEvent> turn) {
         refuseJoin(
                 Refusal.Reason.REBALANCE_IN_PROGRESS,
@@ -118,7 +118,7 @@ public final class ClassicMember {
         parkedJoin = join;
     }
 
-    /** Answers the parked join, if there is one. */
+    /** Completes the pending join, if any. */
     void answerJoin(JoinGroup.Reply reply, Turn<GroupEvent> turn) {
         if (parkedJoin != null) {
             turn.answer(parkedJoin, reply);
@@ -134,7 +134,7 @@ public final class ClassicMember {
         }
     }
 
-    /** Parks a sync until the leader has assigned. */
+    /** Defers the sync response until the leader provides the assignment. */
     void parkSync(ReplyToken<SyncGroup.Reply> sync, Turn<GroupEvent> turn) {
         refuseSync(
                 Refusal.Reason.REBALANCE_IN_PROGRESS,
@@ -144,9 +144,9 @@ public final class ClassicMember {
     }
 
     /**
-     * Answers the parked sync, if there is one.
+     * Completes the pending sync, if any.
      *
-     * @return whether there was one
+     * @return whether a sync was pending
      */
     boolean answerSync(SyncGroup.Reply reply, Turn<GroupEvent> turn) {
         if (parkedSync == null) {
@@ -158,9 +158,9 @@ public final class ClassicMember {
     }
 
     /**
-     * Refuses the parked sync, if there is one.
+     * Fails the pending sync, if any.
      *
-     * @return whether there was one
+     * @return whether a sync was pending
      */
     @CanIgnoreReturnValue
     public boolean refuseSync(Refusal.Reason reason, String message, Turn<GroupEvent> turn) {
@@ -173,8 +173,8 @@ public final class ClassicMember {
     }
 
     /**
-     * Whether silence is no reason to drop it, because the coordinator owes it an answer. Somebody whose very first join is
-     * parked may be gone without anyone noticing, so that does not count.
+     * Returns whether the member is exempt from session expiry because it is awaiting a response. A new member's first
+     * join does not count, because the client may have gone away undetected.
      */
     boolean mayBeSilent() {
         return !unheard && (parkedJoin != null || parkedSync != null);
@@ -188,7 +188,7 @@ public final class ClassicMember {
         return lastHeardMs;
     }
 
-    /** Whether it waits for the others to join a new generation. */
+    /** Returns whether the member has joined and is waiting for the next generation. */
     public boolean hasJoined() {
         return parkedJoin != null;
     }
@@ -221,7 +221,7 @@ public final class ClassicMember {
         return assignment;
     }
 
-    /** Its subscription for a protocol; empty bytes when it does not know the protocol. */
+    /** Returns the member's subscription for a protocol, or empty bytes if it does not support the protocol. */
     public OpaqueBytes subscription(String protocolName) {
         return protocols.stream()
                 .filter(protocol -> protocol.name().equals(protocolName))

@@ -15,10 +15,10 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Who is in a classic group, in the order of joining. Owned by its group.
+ * The members of a classic group, in join order. Owned by its group.
  *
- * <p>An instance id belongs to exactly one member. The leader is a member, or empty when there are none. A pending join is
- * an id that was given out and has not come back yet, so it is not a member.
+ * <p>An instance ID belongs to exactly one member. The leader is a member, or empty if there are none. A pending join
+ * is a member ID that has been issued but not yet used to join, so it is not a member.
  */
 public final class ClassicMembers {
     private final Map<String, ClassicMember> byId = new LinkedHashMap<>();
@@ -68,7 +68,7 @@ public final class ClassicMembers {
         }
     }
 
-    /** Puts a static member's new incarnation in the place of the old one, leadership included. */
+    /** Replaces a static member with its new incarnation, which inherits leadership. */
     void replace(ClassicMember old, ClassicMember restarted) {
         boolean led = isLeader(old);
         boolean wasToSync = pendingSyncs.contains(old.id());
@@ -82,7 +82,7 @@ public final class ClassicMembers {
         }
     }
 
-    /** Takes over the members of a stored generation; those that are here already stay as they are. */
+    /** Restores the members of a stored generation. Existing members are left unchanged. */
     void restore(List<ClassicGroupSnapshot.Member> stored, String protocolName, String newLeaderId) {
         Map<String, ClassicMember> before = Map.copyOf(byId);
         before.values().forEach(member -> heapBytes -= member.heapBytes());
@@ -98,7 +98,7 @@ public final class ClassicMembers {
         leaderId = newLeaderId;
     }
 
-    /** Gives the lead to somebody who has joined, if the leader has not; false when nobody has. */
+    /** Elects a new leader if the current one has not rejoined. Returns false if no member has joined. */
     boolean electJoinedLeader() {
         if (byId(leaderId).map(ClassicMember::hasJoined).orElse(false)) {
             return true;
@@ -117,7 +117,7 @@ public final class ClassicMembers {
         return (int) byId.values().stream().filter(ClassicMember::hasJoined).count();
     }
 
-    /** The longest time that any member wants to be waited for. */
+    /** Returns the largest rebalance timeout of any member. */
     int rebalanceTimeoutMs() {
         return byId.values().stream()
                 .mapToInt(ClassicMember::rebalanceTimeoutMs)
@@ -133,7 +133,7 @@ public final class ClassicMembers {
         return Optional.ofNullable(idsByInstance.get(instanceId)).map(byId::get);
     }
 
-    /** Everybody; a view. */
+    /** Returns a view of all members. */
     public Collection<ClassicMember> all() {
         return Collections.unmodifiableCollection(byId.values());
     }
@@ -154,12 +154,12 @@ public final class ClassicMembers {
         return leaderId.equals(member.id());
     }
 
-    /** Ids that were given to somebody who has not joined with them yet; a view. */
+    /** Returns a view of the member IDs that have been issued but not yet used to join. */
     public Set<String> pendingJoins() {
         return Collections.unmodifiableSet(pendingJoins);
     }
 
-    /** Members of this generation that have not asked for their assignment yet. */
+    /** Returns the members of this generation that have not sent SyncGroup yet. */
     Set<String> pendingSyncs() {
         return pendingSyncs;
     }

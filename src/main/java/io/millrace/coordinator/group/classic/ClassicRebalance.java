@@ -10,14 +10,14 @@ import io.millrace.coordinator.group.shared.RebalanceCause;
 import java.util.List;
 
 /**
- * The join phase of classic groups: when it begins, how long it waits, and how it ends in a generation. Stateless; changes
- * the groups of its worker.
+ * The join phase of a classic rebalance: starts it, times it, and completes it with a new generation. Stateless;
+ * mutates the groups of its worker.
  *
  * <pre>
- *            somebody joins                     everybody joined, or time is up
+ *            a member joins                     all joined, or timeout
  *  EMPTY ────────────────────► PREPARING_REBALANCE ───────────────────► COMPLETING_REBALANCE ──► STABLE
  *    ▲                            │          ▲                               │  leader syncs        │
- *    └──── nobody is left ────────┘          └── somebody joins, leaves or is silent too long ◄─────┘
+ *    └──── no members left ───────┘          └── a member joins, leaves or times out ◄──────────────┘
  * </pre>
  */
 public final class ClassicRebalance {
@@ -27,7 +27,7 @@ public final class ClassicRebalance {
         this.settings = settings;
     }
 
-    /** Goes on after somebody joined, left or changed: begins a rebalance, or looks whether the one under way is done. */
+    /** Handles a membership change: starts a rebalance, or tries to complete the one in progress. */
     public void membershipChanged(ClassicGroup group, RebalanceCause cause, Turn<GroupEvent> turn) {
         group.history().note(cause, turn.nowMs());
         if (group.state() == GroupState.PREPARING_REBALANCE) {
@@ -71,7 +71,10 @@ public final class ClassicRebalance {
         turn.schedule(new GroupTimer.JoinPhase(group.groupId()), group.members().rebalanceTimeoutMs());
     }
 
-    /** Ends the join phase as soon as nobody is missing, except in the initial delay, which waits for strangers too. */
+    /**
+     * Completes the join phase once all members have joined, except during the initial delay, which also waits for new
+     * members.
+     */
     void completeIfEverybodyJoined(ClassicGroup group, Turn<GroupEvent> turn) {
         if (group.state() == GroupState.PREPARING_REBALANCE
                 && group.initialDelay().isEmpty()
@@ -80,7 +83,7 @@ public final class ClassicRebalance {
         }
     }
 
-    /** The members had their time to join. */
+    /** Handles the expiry of the join phase. */
     public void onJoinPhaseOver(ClassicGroup group, Turn<GroupEvent> turn) {
         if (group.state() != GroupState.PREPARING_REBALANCE) {
             return;
@@ -102,11 +105,13 @@ public final class ClassicRebalance {
         } else if (group.members().electJoinedLeader()) {
             beginGeneration(group, turn);
         } else {
-            waitForMembers(group, turn); // Only absent static members are left; their sessions end this.
+            waitForMembers(
+                    group,
+                    turn); // Only static members that have not rejoined remain. Their session timeouts end the wait.
         }
     }
 
-    /** Static members may be restarting and keep their place until their session is over. */
+    /** Static members may be restarting, so they are kept until their session expires. */
     private static void removeAbsent(ClassicGroup group, Turn<GroupEvent> turn) {
         for (ClassicMember member : List.copyOf(group.members().all())) {
             if (!member.hasJoined() && member.instanceId().isEmpty()) {
@@ -130,7 +135,7 @@ public final class ClassicRebalance {
         turn.schedule(new GroupTimer.SyncPhase(group.groupId()), group.members().rebalanceTimeoutMs());
     }
 
-    /** What a member is told about the current generation; the leader is told who is in it. */
+    /** Builds the join response for the current generation. Only the leader receives the member list. */
     static JoinGroup.Joined joined(ClassicGroup group, ClassicMember member, boolean skipAssignment) {
         boolean leads = group.members().isLeader(member);
         return new JoinGroup.Joined(
@@ -150,7 +155,7 @@ public final class ClassicRebalance {
                 .toList();
     }
 
-    /** Gives a member its whole session timeout from now on. */
+    /** Restarts a member's session timeout. */
     public static void startSession(ClassicGroup group, ClassicMember member, Turn<GroupEvent> turn) {
         member.heard(turn.nowMs());
         turn.schedule(new GroupTimer.Session(group.groupId(), member.id()), member.sessionTimeoutMs());

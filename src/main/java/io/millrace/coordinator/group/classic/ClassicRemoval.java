@@ -7,7 +7,7 @@ import io.millrace.coordinator.group.shared.GroupRefusals;
 import io.millrace.coordinator.group.shared.GroupTimer;
 import io.millrace.coordinator.group.shared.RebalanceCause;
 
-/** How a member goes, for whatever reason: with every answer it still waits for. Stateless. */
+/** Removes a member, for any reason, and completes its pending responses. Stateless. */
 public final class ClassicRemoval {
     private final ClassicRebalance rebalance;
 
@@ -15,13 +15,13 @@ public final class ClassicRemoval {
         this.rebalance = rebalance;
     }
 
-    /** Takes a member out and lets the others share what it had. */
+    /** Removes a member and rebalances the group. */
     void remove(ClassicGroup group, ClassicMember member, RebalanceCause cause, Turn<GroupEvent> turn) {
         detach(group, member, turn);
         rebalance.membershipChanged(group, cause, turn);
     }
 
-    /** Takes a member out; the caller sees to the rebalance. */
+    /** Removes a member. The caller is responsible for the rebalance. */
     void detach(ClassicGroup group, ClassicMember member, Turn<GroupEvent> turn) {
         Refusal gone = GroupRefusals.stranger(group.groupId(), member.id());
         member.refuseJoin(gone.reason(), gone.message(), turn);
@@ -30,7 +30,7 @@ public final class ClassicRemoval {
         turn.cancel(new GroupTimer.Session(group.groupId(), member.id()));
     }
 
-    /** Forgets a member id that nobody has joined with. */
+    /** Removes a pending member ID that was never used to join. */
     void removePending(ClassicGroup group, String memberId, Turn<GroupEvent> turn) {
         group.members().removePending(memberId);
         turn.cancel(new GroupTimer.Session(group.groupId(), memberId));

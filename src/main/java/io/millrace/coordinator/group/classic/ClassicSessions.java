@@ -10,7 +10,7 @@ import io.millrace.coordinator.group.event.GroupEvent;
 import io.millrace.coordinator.group.shared.RebalanceCause;
 import java.util.Optional;
 
-/** Signs of life of classic members, and what happens without them. Stateless; changes the groups of its worker. */
+/** Handles heartbeats and session timeouts of classic members. Stateless; mutates the groups of its worker. */
 public final class ClassicSessions {
     private final ClassicRemoval removal;
 
@@ -37,7 +37,7 @@ public final class ClassicSessions {
         }
     }
 
-    /** Nothing was heard of a member, or of the holder of a pending id, for its session timeout. */
+    /** Handles the session timeout of a member or of a pending member ID. */
     public void onSessionOver(ClassicGroup group, String memberId, Turn<GroupEvent> turn) {
         if (group.members().pendingJoins().contains(memberId)) {
             removal.removePending(group, memberId, turn);
@@ -52,7 +52,9 @@ public final class ClassicSessions {
                 turn));
     }
 
-    /** A commit of a member is a sign of life; not while it waits for its assignment, where commits are refused. */
+    /**
+     * Treats an offset commit as a heartbeat, except while the member awaits its assignment and commits are rejected.
+     */
     public void committed(ClassicGroup group, OffsetCommit commit, Turn<GroupEvent> turn) {
         boolean counts = group.state() == GroupState.STABLE || group.state() == GroupState.PREPARING_REBALANCE;
         if (counts && commit.generationId() == group.generationId()) {
@@ -62,7 +64,7 @@ public final class ClassicSessions {
         }
     }
 
-    /** Gives the members of a group that was loaded their whole session timeout. */
+    /** Starts a full session timeout for each member of a loaded group. */
     public void loaded(ClassicGroup group, Turn<GroupEvent> turn) {
         group.members().all().forEach(member -> ClassicRebalance.startSession(group, member, turn));
     }

@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The second phase of a rebalance: members wait at a barrier until their leader brings the assignment, which is stored
- * before anybody gets it. Stateless; changes the groups of its worker.
+ * The sync phase of a classic rebalance. Members wait until the leader provides the assignment, which is persisted
+ * before any member receives it. Stateless; mutates the groups of its worker.
  */
 public final class ClassicSync {
     private final ClassicRebalance rebalance;
@@ -101,7 +101,7 @@ public final class ClassicSync {
         return new SyncGroup.Reply(group.protocolType(), group.protocolName(), member.assignment());
     }
 
-    /** Members had their time to ask for their assignment; those who have not are gone. */
+    /** Handles the expiry of the sync phase by removing the members that have not sent SyncGroup. */
     public void onSyncPhaseOver(ClassicGroup group, Turn<GroupEvent> turn) {
         List<ClassicMember> absent = group.members().all().stream()
                 .filter(member -> group.members().pendingSyncs().contains(member.id()))

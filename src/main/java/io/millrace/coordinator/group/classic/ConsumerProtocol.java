@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * What classic consumers tell each other through the coordinator, which reads it only to change a group's protocol while it
- * runs. Strings are int16 length and UTF-8, arrays int32 count. Stateless.
+ * The embedded protocol that classic consumers exchange through the coordinator. The coordinator parses it only for
+ * online protocol migration. Strings are an int16 length and UTF-8; arrays have an int32 count. Stateless.
  *
  * <pre>
  *  subscription: version int16 · topics · user bytes · owned: topic, partitions (v1+) · generation int32 (v2+) ·
@@ -27,17 +27,17 @@ public final class ConsumerProtocol {
 
     private ConsumerProtocol() {}
 
-    /** A consumer's wishes; owned partitions by topic name. */
+    /** A consumer's subscription, with its owned partitions by topic name. */
     public record Subscription(List<String> topics, Map<String, List<Integer>> owned, Optional<String> rackId) {}
 
     /**
-     * What a leader gave a member.
+     * The assignment that the leader gave a member.
      *
-     * @param custom whether an assignor added bytes of its own, which nobody else understands
+     * @param custom whether the assignor added opaque user data
      */
     public record Assignment(Map<String, List<Integer>> partitions, boolean custom) {}
 
-    /** Empty when the bytes are not a subscription. */
+    /** Parses a subscription. Returns empty if the bytes are malformed. */
     public static Optional<Subscription> subscription(OpaqueBytes bytes) {
         return read(bytes, in -> {
             int version = in.getShort();
@@ -54,7 +54,7 @@ public final class ConsumerProtocol {
         });
     }
 
-    /** Empty when the bytes are not an assignment. No bytes at all are no partitions. */
+    /** Parses an assignment. Returns empty if the bytes are malformed. Zero bytes mean no partitions. */
     public static Optional<Assignment> assignment(OpaqueBytes bytes) {
         if (bytes.sizeBytes() == 0) {
             return Optional.of(new Assignment(Map.of(), false));
@@ -65,7 +65,7 @@ public final class ConsumerProtocol {
         });
     }
 
-    /** The inverse of {@link #assignment}, in the version that every client reads. */
+    /** Serializes an assignment in the version that every client can read. */
     public static OpaqueBytes assignment(Map<String, List<Integer>> partitions) {
         int sizeBytes = Short.BYTES + 2 * Integer.BYTES;
         for (Map.Entry<String, List<Integer>> topic : partitions.entrySet()) {
@@ -86,7 +86,7 @@ public final class ConsumerProtocol {
         try {
             return Optional.of(format.apply(bytes.buffer()));
         } catch (BufferUnderflowException | IllegalArgumentException notOfThisFormat) {
-            return Optional.empty(); // The bytes are the clients' own affair; the caller says what follows from it.
+            return Optional.empty(); // Clients may send arbitrary bytes. The caller decides how to handle that.
         }
     }
 
@@ -123,7 +123,7 @@ public final class ConsumerProtocol {
         return Optional.of(new String(utf8, StandardCharsets.UTF_8));
     }
 
-    /** Skips bytes that may be null, and says how many there were. */
+    /** Skips a nullable bytes field and returns its length. */
     private static int skipBytes(ByteBuffer in) {
         int length = Math.max(in.getInt(), 0);
         if (length > in.remaining()) {

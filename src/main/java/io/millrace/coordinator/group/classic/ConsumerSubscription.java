@@ -9,18 +9,18 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What classic consumers put into their metadata, as far as the coordinator cares: the topics they subscribe to.
+ * Extracts the subscribed topics from the metadata of classic consumers.
  *
- * <p>Layout, all versions: version int16, count int32, then that many topics as int16 length and UTF-8; more follows that
- * depends on the version.
+ * <p>Layout in all versions: version int16, count int32, then that many topics as an int16 length and UTF-8.
+ * Version-specific fields follow.
  */
 public final class ConsumerSubscription {
-    /** Protocol type of groups of consumers; Connect and others have types of their own. */
+    /** The protocol type of consumer groups. Connect and other clients have their own types. */
     public static final String PROTOCOL_TYPE = "consumer";
 
     private ConsumerSubscription() {}
 
-    /** Topics of all members; empty when they are not consumers or when one of them is not readable. */
+    /** Returns the topics of all members, or empty if they are not consumers or a subscription cannot be parsed. */
     static Optional<Set<String>> topicsOf(String protocolType, String protocolName, Collection<ClassicMember> members) {
         if (members.isEmpty()) {
             return Optional.of(Set.of());
@@ -34,7 +34,7 @@ public final class ConsumerSubscription {
                 read(member.subscription(protocolName).buffer(), topics);
             }
         } catch (BufferUnderflowException | IllegalArgumentException notASubscription) {
-            return Optional.empty(); // The bytes are the clients' own affair; they only tell less about the group.
+            return Optional.empty(); // Clients may send arbitrary bytes. The subscription is then simply unknown.
         }
         return Optional.of(topics);
     }

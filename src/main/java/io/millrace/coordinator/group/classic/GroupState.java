@@ -1,17 +1,22 @@
 package io.millrace.coordinator.group.classic;
 
-/** Where a classic group stands. A group that is gone is in no state: nobody holds it any more. */
+/** The state of a classic group. There is no Dead state, because a deleted group is no longer referenced. */
 public enum GroupState {
     /** No members; it may still have committed offsets. A join begins a rebalance after the initial delay. */
     EMPTY("Empty"),
 
-    /** Waiting for every member to join again. Joins are parked; heartbeats and syncs are told to join. */
+    /**
+     * Waiting for every member to rejoin. Join responses are deferred; heartbeats and syncs tell the member to rejoin.
+     */
     PREPARING_REBALANCE("PreparingRebalance"),
 
-    /** The generation has begun; waiting for the leader's assignment. Syncs are parked; commits are told to wait. */
+    /**
+     * The generation has started and awaits the leader's assignment. Sync responses are deferred; commits are rejected
+     * until then.
+     */
     COMPLETING_REBALANCE("CompletingRebalance"),
 
-    /** Every member can have its assignment. A change of the membership begins the next rebalance. */
+    /** The assignment is available to every member. A membership change starts the next rebalance. */
     STABLE("Stable");
 
     private final String label;
@@ -20,7 +25,7 @@ public enum GroupState {
         this.label = label;
     }
 
-    /** The state as Kafka spells it. */
+    /** Returns Kafka's name for the state. */
     String label() {
         return label;
     }

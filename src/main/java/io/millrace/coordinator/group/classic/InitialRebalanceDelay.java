@@ -1,12 +1,11 @@
 package io.millrace.coordinator.group.classic;
 
 /**
- * The first rebalance of an empty group, which waits a little for more members, and longer while more keep coming.
- * Immutable.
+ * The delay of an empty group's first rebalance, which is extended while new members keep joining. Immutable.
  *
- * @param delayMs the delay that runs now
- * @param remainingMs how much longer it may be made, at most
- * @param grew whether somebody came during this delay
+ * @param delayMs the current delay
+ * @param remainingMs the maximum further extension
+ * @param grew whether a member joined during this delay
  */
 record InitialRebalanceDelay(int delayMs, int remainingMs, boolean grew) {
     static InitialRebalanceDelay begin(int initialDelayMs, int rebalanceTimeoutMs) {
@@ -17,7 +16,7 @@ record InitialRebalanceDelay(int delayMs, int remainingMs, boolean grew) {
         return new InitialRebalanceDelay(delayMs, remainingMs, true);
     }
 
-    /** Whether another delay follows this one. */
+    /** Returns whether another delay follows this one. */
     boolean goesOn() {
         return grew && remainingMs > 0;
     }

@@ -10,18 +10,18 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** How members of a classic group agree on a protocol: only what all of them know, of that what most of them prefer. */
+/** Selects the protocol of a classic group: of those that all members support, the one that most members prefer. */
 public final class ProtocolVotes {
     private ProtocolVotes() {}
 
-    /** Whether a member with these protocols finds one that all the others know. */
+    /** Returns whether all other members support at least one of these protocols. */
     public static boolean agree(Stream<List<MemberProtocol>> others, List<MemberProtocol> protocols) {
         Set<String> common = names(protocols);
         others.forEach(other -> common.retainAll(names(other)));
         return !common.isEmpty();
     }
 
-    /** The protocol of the next generation; with equal votes the one whose first voter joined first. */
+    /** Returns the protocol of the next generation. A tie goes to the protocol whose first voter joined first. */
     public static String winner(Collection<ClassicMember> members) {
         Set<String> candidates = names(members.iterator().next().protocols());
         members.forEach(member -> candidates.retainAll(names(member.protocols())));

@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A static member that comes back under a new member id (KIP-345): it takes its old place, and the group rebalances only
- * if it would agree on another protocol now. Stateless.
+ * Handles a static member that rejoins under a new member ID (KIP-345). It replaces its old incarnation, and the group
+ * rebalances only if the selected protocol would change. Stateless.
  */
 final class StaticMemberReplacement {
     private final ClassicRebalance rebalance;
@@ -54,8 +54,9 @@ final class StaticMemberReplacement {
     }
 
     /**
-     * Stores the new id and answers with the current generation. A leader that can be told to skip the assignment is; an
-     * older one is told that its former self still leads, so that it does not try (KIP-814).
+     * Persists the new member ID and responds with the current generation. A leader is told to skip the assignment if
+     * it supports that. An older client gets its previous member ID as the leader, so that it does not assign
+     * (KIP-814).
      */
     private static void keepGeneration(
             ClassicGroup group,

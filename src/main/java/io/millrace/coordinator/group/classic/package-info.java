@@ -1,6 +1,7 @@
 /**
- * Groups of the classic protocol: members join and sync in generations, and a leader among them assigns the partitions.
- * May use common, coordinator, coordinator.group.command, coordinator.group.event and coordinator.group.shared.
+ * Groups that use the classic protocol: members join and sync in generations, and the group leader assigns the
+ * partitions. May use common, coordinator, coordinator.group.command, coordinator.group.event and
+ * coordinator.group.shared.
  */
 @NullMarked
 package io.millrace.coordinator.group.classic;

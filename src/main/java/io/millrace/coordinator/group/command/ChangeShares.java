@@ -8,14 +8,14 @@ import io.millrace.coordinator.group.event.ShareGroupEvent.SharedTopic;
 import java.util.List;
 
 /**
- * An administrator sets or forgets positions of a share group, which must have no members. Immutable.
+ * Records that an administrator alters or deletes offsets of a share group, which must be empty. Immutable.
  *
- * @param added topics that have a state now; the group is made if there is none
- * @param removed topics of which nothing is kept any more
+ * @param added the topics that now have share state; the group is created if it does not exist
+ * @param removed the topics whose share state is deleted
  */
 public record ChangeShares(String groupId, List<SharedTopic> added, List<TopicId> removed)
         implements GroupCommand<ChangeShares.Reply> {
-    /** Topics of which a state is kept, after the change. */
+    /** The topics that have share state after the change. */
     public record Reply(List<SharedTopic> initialized) {}
 
     @Override

@@ -8,10 +8,10 @@ import io.millrace.coordinator.group.event.TopicPartitions;
 import java.util.List;
 import java.util.Optional;
 
-/** A consumer group as it is now; refused with GROUP_ID_NOT_FOUND when there is none of that kind. Immutable. */
+/** Describes a consumer group. Fails with GROUP_ID_NOT_FOUND if there is no such group of that type. Immutable. */
 public record ConsumerGroupDescribe(String groupId) implements GroupCommand<ConsumerGroupDescribe.Reply> {
 
-    /** A picture of the group; state as Kafka spells it, such as {@code Reconciling}. */
+    /** The group description. The state uses Kafka's name, such as {@code Reconciling}. */
     public record Reply(
             String groupId,
             String state,
@@ -21,10 +21,10 @@ public record ConsumerGroupDescribe(String groupId) implements GroupCommand<Cons
             List<DescribedMember> members) {}
 
     /**
-     * A member.
+     * The description of a member.
      *
-     * @param assignment what it may still be consuming, also what it was told to give up
-     * @param classic whether it speaks the classic protocol
+     * @param assignment the partitions that it may still be consuming, including those pending revocation
+     * @param classic whether it uses the classic protocol
      */
     public record DescribedMember(
             String memberId,

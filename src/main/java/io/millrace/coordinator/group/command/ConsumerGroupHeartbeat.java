@@ -10,12 +10,12 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * A member of a consumer group (KIP-848) joins, goes on, reports what it owns, or leaves. Empty fields mean "as before".
- * Immutable.
+ * A heartbeat with which a consumer group member (KIP-848) joins, stays alive, reports its owned partitions, or leaves.
+ * Empty fields mean "unchanged". Immutable.
  *
- * @param memberEpoch 0 joins, -1 leaves, -2 is a static member that leaves for now
- * @param rebalanceTimeoutMs -1 for as before
- * @param visibleTopics names of topics that a regular expression of this member may find
+ * @param memberEpoch 0 to join, -1 to leave, -2 for a static member that leaves temporarily
+ * @param rebalanceTimeoutMs -1 if unchanged
+ * @param visibleTopics the topic names that this member's regular expression is allowed to match
  */
 public record ConsumerGroupHeartbeat(
         String groupId,
@@ -37,7 +37,7 @@ public record ConsumerGroupHeartbeat(
         ownedPartitions = ownedPartitions.map(List::copyOf);
     }
 
-    /** A heartbeat of a member that may see every topic. */
+    /** Creates a heartbeat for a member that may see every topic. */
     public ConsumerGroupHeartbeat(
             String groupId,
             String memberId,
@@ -66,9 +66,9 @@ public record ConsumerGroupHeartbeat(
     }
 
     /**
-     * The coordinator's word.
+     * The heartbeat response.
      *
-     * @param assignment what the member is to own now; empty when nothing changed
+     * @param assignment the member's new assignment, or empty if unchanged
      */
     public record Reply(
             String memberId, int memberEpoch, int heartbeatIntervalMs, Optional<List<TopicPartitions>> assignment) {}

@@ -4,10 +4,10 @@ import io.millrace.coordinator.ReplyToken;
 import io.millrace.coordinator.Turn;
 import io.millrace.coordinator.group.event.GroupEvent;
 
-/** A group without members is to be forgotten with its offsets. Immutable. */
+/** Deletes an empty group and its offsets. Immutable. */
 public record DeleteGroup(String groupId) implements GroupCommand<DeleteGroup.Reply> {
 
-    /** It is gone. */
+    /** The group was deleted. */
     public record Reply() {}
 
     @Override

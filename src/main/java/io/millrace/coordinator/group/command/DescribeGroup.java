@@ -8,13 +8,13 @@ import io.millrace.coordinator.group.event.OpaqueBytes;
 import java.util.List;
 import java.util.Optional;
 
-/** A classic group as it is now; refused with GROUP_ID_NOT_FOUND when there is none. Immutable. */
+/** Describes a classic group. Fails with GROUP_ID_NOT_FOUND if there is none. Immutable. */
 public record DescribeGroup(String groupId) implements GroupCommand<DescribeGroup.Reply> {
 
     /**
-     * A picture of the group.
+     * The group description.
      *
-     * @param state as Kafka spells it, such as {@code Stable}
+     * @param state Kafka's name for the state, such as {@code Stable}
      * @param protocolName empty unless the group is stable
      */
     public record Reply(

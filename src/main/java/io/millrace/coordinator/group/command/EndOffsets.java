@@ -5,19 +5,22 @@ import io.millrace.coordinator.Turn;
 import io.millrace.coordinator.group.event.GroupEvent;
 
 /**
- * A producer's transaction has ended: the offsets committed in it count, or never were. Immutable.
+ * Ends a producer's transaction, committing or discarding its pending offsets. Immutable.
  *
- * @param producerEpoch that of the transaction, or with {@code bumped} the one behind it
- * @param coordinatorEpoch term of the transaction's coordinator
- * @param bumped whether the epoch tells this end from that of other transactions of the producer (KIP-890)
+ * @param producerEpoch the epoch of the transaction, or the next epoch if {@code bumped}
+ * @param coordinatorEpoch the epoch of the transaction coordinator
+ * @param bumped whether the epoch distinguishes this marker from those of the producer's other transactions (KIP-890)
  */
 public record EndOffsets(long producerId, short producerEpoch, int coordinatorEpoch, boolean commit, boolean bumped)
         implements GroupCommand<EndOffsets.Reply> {
 
-    /** It is known here. */
+    /** The coordinator has recorded the end of the transaction. */
     public record Reply() {}
 
-    /** That nothing of the transaction is pending here must not be taken for its end where something is. */
+    /**
+     * A deposed coordinator with no pending offsets must not acknowledge the marker, because its successor may have
+     * some.
+     */
     @Override
     public boolean needsLatest() {
         return true;

@@ -7,17 +7,17 @@ import io.millrace.coordinator.Turn;
 import io.millrace.coordinator.group.event.GroupEvent;
 import java.util.List;
 
-/** These partitions were deleted: no group of this shard keeps offsets for them. Immutable. */
+/** Removes the offsets of deleted partitions from every group of this shard. Immutable. */
 public record ForgetPartitions(List<Deleted> partitions) implements GroupCommand<ForgetPartitions.Reply> {
 
     public ForgetPartitions {
         partitions = List.copyOf(partitions);
     }
 
-    /** One of them; there may be another topic of this name by now, whose offsets stay. */
+    /** A deleted partition. If the topic has been recreated, the offsets of the new topic are kept. */
     public record Deleted(TopicId topicId, TopicPartition partition) {}
 
-    /** How many committed offsets were dropped. */
+    /** The number of committed offsets removed. */
     public record Reply(int count) {}
 
     @Override

@@ -5,7 +5,7 @@ import io.millrace.coordinator.group.event.ShareGroupEvent.SharedTopic;
 import java.util.List;
 
 /**
- * Forget the state of these partitions of a share group. Immutable.
+ * An effect that deletes a share group's state for these partitions. Immutable.
  *
  * @param answered whether the coordinator waits for {@link SharesForgotten}
  */

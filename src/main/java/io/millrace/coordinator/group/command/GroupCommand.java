@@ -6,9 +6,9 @@ import io.millrace.coordinator.Turn;
 import io.millrace.coordinator.group.event.GroupEvent;
 
 /**
- * Something a client wants of the group coordinator. Immutable.
+ * A request to the group coordinator. Immutable.
  *
- * @param <R> what the answer holds when the wish is granted
+ * @param <R> the result type of a successful command
  */
 public sealed interface GroupCommand<R> extends Command<R>
         permits ViewGroups,
@@ -37,6 +37,6 @@ public sealed interface GroupCommand<R> extends Command<R>
                 SharesForgotten,
                 StreamsGroupHeartbeat,
                 StreamsGroupDescribe {
-    /** Hands this command to the method that decides it. */
+    /** Dispatches this command to its handler method. */
     void decideOn(GroupDecisions decisions, ReplyToken<R> replyTo, Turn<GroupEvent> turn);
 }

@@ -4,7 +4,7 @@ import io.millrace.coordinator.ReplyToken;
 import io.millrace.coordinator.Turn;
 import io.millrace.coordinator.group.event.GroupEvent;
 
-/** One method for each {@link GroupCommand}. */
+/** A visitor with one handler method for each {@link GroupCommand}. */
 public interface GroupDecisions {
     void join(JoinGroup command, ReplyToken<JoinGroup.Reply> replyTo, Turn<GroupEvent> turn);
 

@@ -5,11 +5,11 @@ import io.millrace.coordinator.Turn;
 import io.millrace.coordinator.group.event.GroupEvent;
 import java.util.Optional;
 
-/** A member of a classic group says that it is alive. Refused with REBALANCE_IN_PROGRESS when it has to join again. Immutable. */
+/** The heartbeat of a classic group member. Fails with REBALANCE_IN_PROGRESS if the member must rejoin. Immutable. */
 public record Heartbeat(String groupId, String memberId, Optional<String> groupInstanceId, int generationId)
         implements GroupCommand<Heartbeat.Reply> {
 
-    /** The session goes on. */
+    /** The session was renewed. */
     public record Reply() {}
 
     @Override

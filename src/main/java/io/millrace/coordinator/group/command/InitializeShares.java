@@ -4,5 +4,8 @@ import io.millrace.coordinator.Effect;
 import io.millrace.coordinator.group.event.ShareGroupEvent.SharedTopic;
 import java.util.List;
 
-/** Begin to keep the state of these partitions for a share group, and say so with {@link SharesInitialized}. Immutable. */
+/**
+ * An effect that initializes a share group's state for these partitions and reports back with {@link
+ * SharesInitialized}. Immutable.
+ */
 public record InitializeShares(String groupId, List<SharedTopic> topics) implements Effect {}

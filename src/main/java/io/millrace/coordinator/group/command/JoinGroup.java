@@ -10,15 +10,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A member wants to be in the next generation of a classic group. Answered when the generation begins. Immutable.
+ * Joins the next generation of a classic group. Completes when the generation starts. Immutable.
  *
- * @param memberId empty when the member has none yet
- * @param groupInstanceId given for a static member (KIP-345)
- * @param rebalanceTimeoutMs how long the group waits for this member to join again; the session timeout before v1
+ * @param memberId empty if the member has no ID yet
+ * @param groupInstanceId present for a static member (KIP-345)
+ * @param rebalanceTimeoutMs how long the group waits for this member to rejoin; the session timeout before v1
  * @param protocols in the member's order of preference
- * @param memberIdRequired whether a new member must ask twice, the second time with the id it was given (KIP-394, v4)
- * @param canSkipAssignment whether a leader may be told to keep the assignment (KIP-814, v9)
- * @param reason why the member joins, in its own words (KIP-800); empty when it did not say
+ * @param memberIdRequired whether a new member must repeat the request with its assigned ID (KIP-394, v4)
+ * @param canSkipAssignment whether a leader may be told to skip the assignment (KIP-814, v9)
+ * @param reason the client's reason for joining (KIP-800), or empty
  */
 public record JoinGroup(
         String groupId,
@@ -38,14 +38,14 @@ public record JoinGroup(
         protocols = List.copyOf(protocols);
     }
 
-    /** What a granted join leads to. */
+    /** The result of an accepted join. */
     public sealed interface Reply {}
 
     /**
-     * The member is in the generation.
+     * The member has joined the generation.
      *
-     * @param skipAssignment whether the leader must not assign, but sync with nothing
-     * @param members everybody and their metadata for the chosen protocol, when this member is the leader; else empty
+     * @param skipAssignment whether the leader must skip the assignment and send an empty sync
+     * @param members for the leader, all members with their metadata for the selected protocol; otherwise empty
      */
     public record Joined(
             int generationId,
@@ -57,7 +57,7 @@ public record JoinGroup(
             List<JoinedMember> members)
             implements Reply {}
 
-    /** The member has an id now, and must ask again with it: Kafka's MEMBER_ID_REQUIRED. */
+    /** The member was assigned an ID and must rejoin with it (MEMBER_ID_REQUIRED). */
     public record MemberIdAssigned(String memberId) implements Reply {}
 
     /** A member as its group's leader sees it. */

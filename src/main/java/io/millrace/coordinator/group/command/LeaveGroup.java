@@ -7,20 +7,20 @@ import io.millrace.coordinator.group.event.GroupEvent;
 import java.util.List;
 import java.util.Optional;
 
-/** Members leave at once: one of them itself, or an administrator removes some (KIP-345). Immutable. */
+/** Removes members immediately, at their own request or an administrator's (KIP-345). Immutable. */
 public record LeaveGroup(String groupId, List<LeavingMember> members) implements GroupCommand<LeaveGroup.Reply> {
 
     public LeaveGroup {
         members = List.copyOf(members);
     }
 
-    /** One who leaves; by instance id alone when the member id is empty. */
+    /** A member to remove. It is identified by instance ID alone if the member ID is empty. */
     public record LeavingMember(String memberId, Optional<String> groupInstanceId, String reason) {}
 
-    /** What became of each, in the order of the command. */
+    /** The result for each member, in request order. */
     public record Reply(List<LeftMember> members) {}
 
-    /** What became of one; no refusal means that it is gone. */
+    /** The result for one member. No error means that it was removed. */
     public record LeftMember(String memberId, Optional<String> groupInstanceId, Optional<Refusal> refusal) {}
 
     @Override

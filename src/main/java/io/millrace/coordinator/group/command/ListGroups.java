@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The groups of one shard. Immutable.
+ * Lists the groups of one shard. Immutable.
  *
- * @param states such as {@code Stable}, compared without regard to case; empty for all
- * @param types such as {@code classic}, compared without regard to case; empty for all
+ * @param states a case-insensitive filter, such as {@code Stable}; empty for all
+ * @param types a case-insensitive filter, such as {@code classic}; empty for all
  */
 public record ListGroups(Set<String> states, Set<String> types) implements GroupCommand<ListGroups.Reply> {
 
@@ -19,10 +19,10 @@ public record ListGroups(Set<String> states, Set<String> types) implements Group
         types = Set.copyOf(types);
     }
 
-    /** In no order. */
+    /** The groups, in no particular order. */
     public record Reply(List<ListedGroup> groups) {}
 
-    /** A group; state and type as Kafka spells them. */
+    /** A listed group. State and type use Kafka's names. */
     public record ListedGroup(String groupId, String protocolType, String state, String type) {}
 
     @Override

@@ -10,13 +10,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Positions to keep for a group. Topics were resolved by the caller; what it could not resolve is not in here. Immutable.
+ * Commits offsets for a group. The caller has resolved the topics and omitted unknown ones. Immutable.
  *
- * @param memberId empty, with a negative generation, for somebody who only stores offsets (a simple consumer or a tool)
- * @param generationId of the classic protocol, or the member epoch of the consumer protocol
- * @param retentionMs how long to keep the offsets, from v2 to v4; empty leaves it to {@code offsets.retention.minutes}
- * @param transaction the transaction that it is part of: the positions count when that commits; empty for a plain commit
- * @param supportsMemberEpochs whether a stale member epoch may be said (v9); older clients get ILLEGAL_GENERATION
+ * @param memberId empty, with a negative generation, for a simple consumer or an admin tool
+ * @param generationId the generation (classic protocol) or the member epoch (consumer protocol)
+ * @param retentionMs the offset retention in v2 to v4; empty to use {@code offsets.retention.minutes}
+ * @param transaction the enclosing transaction, whose commit makes the offsets visible; empty if non-transactional
+ * @param supportsMemberEpochs whether the client understands STALE_MEMBER_EPOCH (v9); older clients get
+ *     ILLEGAL_GENERATION
  */
 public record OffsetCommit(
         String groupId,
@@ -33,7 +34,7 @@ public record OffsetCommit(
         positions = List.copyOf(positions);
     }
 
-    /** A plain commit. */
+    /** Creates a non-transactional commit. */
     public OffsetCommit(
             String groupId,
             String memberId,
@@ -53,16 +54,16 @@ public record OffsetCommit(
                 positions);
     }
 
-    /** Where a group has come to in a partition. */
+    /** The offset to commit for one partition. */
     public record Position(TopicId topicId, TopicPartition partition, long offset, int leaderEpoch, String metadata) {}
 
-    /** What became of each position, in the order of the command. */
+    /** The result for each partition, in request order. */
     public record Reply(List<StoredPosition> positions) {}
 
-    /** What became of one; no refusal means that it is kept. */
+    /** The result for one partition. No error means that the offset was stored. */
     public record StoredPosition(TopicPartition partition, Optional<Refusal> refusal) {}
 
-    /** A refusal for the state of a transaction is the end of its producer. */
+    /** A transaction state error is fatal to the producer, so it must not be based on stale state. */
     @Override
     public boolean needsLatest() {
         return true;

@@ -8,7 +8,7 @@ import io.millrace.coordinator.group.event.GroupEvent;
 import java.util.List;
 import java.util.Optional;
 
-/** Committed offsets are to be forgotten; refused for topics that a live group is subscribed to (KIP-496). Immutable. */
+/** Deletes committed offsets. Fails for topics that an active group subscribes to (KIP-496). Immutable. */
 public record OffsetDelete(String groupId, List<TopicPartition> partitions)
         implements GroupCommand<OffsetDelete.Reply> {
 
@@ -16,10 +16,10 @@ public record OffsetDelete(String groupId, List<TopicPartition> partitions)
         partitions = List.copyOf(partitions);
     }
 
-    /** What became of each partition, in the order of the command. */
+    /** The result for each partition, in request order. */
     public record Reply(List<DeletedOffset> partitions) {}
 
-    /** What became of one; no refusal means that nothing is committed there any more. */
+    /** The result for one partition. No error means that it no longer has a committed offset. */
     public record DeletedOffset(TopicPartition partition, Optional<Refusal> refusal) {}
 
     @Override

@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a group has committed. Immutable.
+ * Fetches a group's committed offsets. Immutable.
  *
- * @param memberId checked when given (v9)
- * @param memberEpoch checked when not negative (v9)
- * @param requireStable whether a partition with an open transaction is refused (KIP-447)
- * @param partitions empty for all of them
+ * @param memberId validated if present (v9)
+ * @param memberEpoch validated if not negative (v9)
+ * @param requireStable whether partitions with pending transactional offsets return an error (KIP-447)
+ * @param partitions empty for all partitions
  */
 public record OffsetFetch(
         String groupId,
@@ -24,24 +24,24 @@ public record OffsetFetch(
         Optional<List<TopicPartition>> partitions)
         implements GroupCommand<OffsetFetch.Reply> {
 
-    /** Stands for "nothing committed". */
+    /** Indicates that no offset is committed. */
     public static final long NO_OFFSET = -1;
 
-    /** Stands for an unknown leader epoch. */
+    /** Indicates an unknown leader epoch. */
     public static final int NO_LEADER_EPOCH = -1;
 
     public OffsetFetch {
         partitions = partitions.map(List::copyOf);
     }
 
-    /** Every partition asked for, in the same order, or all that the group has committed. */
+    /** The requested partitions in request order, or all partitions with a committed offset. */
     public record Reply(List<FetchedPosition> positions) {}
 
-    /** A committed position; the offset is {@link #NO_OFFSET} when there is none, or when it is refused. */
+    /** A committed offset. The offset is {@link #NO_OFFSET} if there is none or on error. */
     public record FetchedPosition(
             TopicPartition partition, long offset, int leaderEpoch, String metadata, Optional<Refusal> refusal) {}
 
-    /** A program that goes back to an outdated position does again what it has committed. */
+    /** A consumer that resumes from a stale offset would reprocess records that it has already committed. */
     @Override
     public boolean needsLatest() {
         return true;

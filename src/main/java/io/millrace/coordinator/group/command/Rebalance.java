@@ -4,15 +4,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One rebalance of a group, as kept for people. Immutable.
+ * One entry in a group's rebalance history. Immutable.
  *
- * @param generationId generation (or group epoch) that it led to
- * @param reasons who joined, left or timed out, one sentence each; the first ones when there were very many
- * @param trouble the first reason that nobody asked for, such as a member that was lost; empty for a rebalance by wish: members
- *     joined, left or changed what they consume
- * @param beganMs wall-clock time of the first reason
- * @param tookMs from the first reason until every member had its assignment
- * @param memberCount members in the generation
+ * @param generationId the resulting generation or group epoch
+ * @param reasons one message per member that joined, left or timed out; only the first ones if there were many
+ * @param trouble the first unplanned reason, such as a lost member; empty if members only joined, left or changed their
+ *     subscriptions
+ * @param beganMs the wall-clock time of the first reason
+ * @param tookMs the time from the first reason until every member had its assignment
+ * @param memberCount the number of members in the generation
  */
 public record Rebalance(
         int generationId, List<String> reasons, Optional<String> trouble, long beganMs, long tookMs, int memberCount) {

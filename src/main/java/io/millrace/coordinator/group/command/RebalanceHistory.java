@@ -5,10 +5,13 @@ import io.millrace.coordinator.Turn;
 import io.millrace.coordinator.group.event.GroupEvent;
 import java.util.List;
 
-/** What happened to a group since this node took it over; refused with GROUP_ID_NOT_FOUND when there is none. Immutable. */
+/**
+ * Fetches a group's rebalances since this broker became its coordinator. Fails with GROUP_ID_NOT_FOUND if there is no
+ * such group. Immutable.
+ */
 public record RebalanceHistory(String groupId) implements GroupCommand<RebalanceHistory.Reply> {
 
-    /** The latest rebalances, oldest first, and how many there were in all. */
+    /** The most recent rebalances, oldest first, and the total count. */
     public record Reply(List<Rebalance> rebalances, long count) {}
 
     @Override

@@ -8,13 +8,13 @@ import io.millrace.coordinator.group.event.TopicPartitions;
 import java.util.List;
 import java.util.Optional;
 
-/** A share group as it is now; refused with GROUP_ID_NOT_FOUND when there is none of that kind. Immutable. */
+/** Describes a share group. Fails with GROUP_ID_NOT_FOUND if there is no such group of that type. Immutable. */
 public record ShareGroupDescribe(String groupId) implements GroupCommand<ShareGroupDescribe.Reply> {
 
     /**
-     * A picture of the group; state as Kafka spells it.
+     * The group description. The state uses Kafka's name.
      *
-     * @param initialized partitions of which the group keeps a state
+     * @param initialized the partitions for which the group has share state
      */
     public record Reply(
             String groupId,

@@ -10,9 +10,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A member of a share group (KIP-932) joins, goes on, or leaves. Empty fields mean "as before". Immutable.
+ * A heartbeat with which a share group member (KIP-932) joins, stays alive, or leaves. Empty fields mean "unchanged".
+ * Immutable.
  *
- * @param memberEpoch 0 joins, -1 leaves
+ * @param memberEpoch 0 to join, -1 to leave
  */
 public record ShareGroupHeartbeat(
         String groupId,
@@ -22,17 +23,17 @@ public record ShareGroupHeartbeat(
         ClientIdentity client,
         Optional<List<String>> subscribedTopicNames)
         implements GroupCommand<ShareGroupHeartbeat.Reply> {
-    /** Epoch of somebody who joins. */
+    /** The member epoch of a join request. */
     public static final int JOINS = 0;
 
-    /** Epoch of somebody who leaves. */
+    /** The member epoch of a leave request. */
     public static final int LEAVES = -1;
 
     public ShareGroupHeartbeat {
         subscribedTopicNames = subscribedTopicNames.map(List::copyOf);
     }
 
-    /** What is known of the member, with what this heartbeat says anew. */
+    /** Returns the member's metadata, updated with the fields of this heartbeat. */
     public ShareMemberSpec update(ShareMemberSpec known) {
         return new ShareMemberSpec(
                 rackId.or(known::rackId),
@@ -43,9 +44,9 @@ public record ShareGroupHeartbeat(
     }
 
     /**
-     * The coordinator's word.
+     * The heartbeat response.
      *
-     * @param assignment what the member is to fetch from now; empty when nothing changed
+     * @param assignment the member's new assignment, or empty if unchanged
      */
     public record Reply(
             String memberId, int memberEpoch, int heartbeatIntervalMs, Optional<List<TopicPartitions>> assignment) {}

@@ -8,7 +8,7 @@ import io.millrace.coordinator.group.event.ShareGroupEvent.SharedTopic;
 import java.util.List;
 import java.util.Optional;
 
-/** What came of {@link ForgetShares}: the state of these partitions is gone, or why not of all. Immutable. */
+/** The result of {@link ForgetShares}. An error means that not all of the state was deleted. Immutable. */
 public record SharesForgotten(String groupId, List<SharedTopic> topics, Optional<Refusal> refusal)
         implements GroupCommand<SharesForgotten.Reply> {
     public record Reply() {}

@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What came of {@link InitializeShares}. Immutable.
+ * The result of {@link InitializeShares}. Immutable.
  *
- * @param refusal empty if all of these partitions have a state, so that members may get them; else they are tried again
+ * @param refusal empty if all partitions are initialized and can be assigned; otherwise they are retried
  */
 public record SharesInitialized(String groupId, List<SharedTopic> topics, Optional<Refusal> refusal)
         implements GroupCommand<SharesInitialized.Reply> {

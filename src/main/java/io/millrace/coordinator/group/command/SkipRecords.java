@@ -7,14 +7,14 @@ import io.millrace.coordinator.Turn;
 import io.millrace.coordinator.group.event.GroupEvent;
 
 /**
- * An administrator moves a group on in a partition, also while it has members: whoever gets the partition next begins there. One that has it
- * now goes on where it is. Immutable.
+ * Advances a group's committed offset for a partition, even while the group has members. The next owner of the
+ * partition starts there; the current owner continues from its position. Immutable.
  *
- * @param offset next record to consume; never before the present one
+ * @param offset the next record to consume; never before the current committed offset
  */
 public record SkipRecords(String groupId, TopicId topicId, TopicPartition partition, long offset)
         implements GroupCommand<SkipRecords.Reply> {
-    /** Where the group is afterwards. */
+    /** The resulting committed offset. */
     public record Reply(long offset) {}
 
     @Override

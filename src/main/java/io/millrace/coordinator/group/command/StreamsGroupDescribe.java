@@ -11,14 +11,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** A streams group as it is now; refused with GROUP_ID_NOT_FOUND when there is none of that kind. Immutable. */
+/** Describes a streams group. Fails with GROUP_ID_NOT_FOUND if there is no such group of that type. Immutable. */
 public record StreamsGroupDescribe(String groupId) implements GroupCommand<StreamsGroupDescribe.Reply> {
 
     /**
-     * A picture of the group; state as Kafka spells it.
+     * The group description. The state uses Kafka's name.
      *
-     * @param topology with the numbers of partitions that its topics have, once all are there
-     * @param moves latest moves of active tasks, oldest first
+     * @param topology the topology, with partition counts once all of its topics exist
+     * @param moves the most recent moves of active tasks, oldest first
      */
     public record Reply(
             String groupId,
@@ -32,11 +32,11 @@ public record StreamsGroupDescribe(String groupId) implements GroupCommand<Strea
             List<TaskMove> moves) {}
 
     /**
-     * A member: one thread of an instance.
+     * A member, which is one stream thread of an instance.
      *
-     * @param running what it may still be running, also what it was told to give up
-     * @param offsets how far its copies of states are, as far as it has said
-     * @param ends where their changelogs end
+     * @param running the tasks that it may still be running, including those pending revocation
+     * @param offsets the task offsets that it has reported
+     * @param ends the changelog end offsets of those tasks
      */
     public record DescribedMember(
             String memberId,
@@ -48,9 +48,9 @@ public record StreamsGroupDescribe(String groupId) implements GroupCommand<Strea
             Map<TaskId, Long> ends) {}
 
     /**
-     * Why an active task is to be run elsewhere.
+     * A reassignment of an active task, with its reason.
      *
-     * @param from empty for a task that nobody ran
+     * @param from empty if the task had no owner
      */
     public record TaskMove(TaskId task, Optional<String> from, String to, long atMs, String why) {}
 

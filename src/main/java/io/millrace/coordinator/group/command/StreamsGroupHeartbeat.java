@@ -15,17 +15,18 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * A member of a streams group (KIP-1071) joins, goes on, reports its tasks, or leaves. Empty fields mean "as before". Immutable.
+ * A heartbeat with which a streams group member (KIP-1071) joins, stays alive, reports its tasks, or leaves. Empty
+ * fields mean "unchanged". Immutable.
  *
- * @param memberEpoch 0 joins, -1 leaves, -2 is a static member that leaves for now
- * @param rebalanceTimeoutMs -1 for as before
- * @param topology said by whoever joins
- * @param owned tasks that it runs
- * @param knownEndpoints epoch of what it knows of the endpoints of others
- * @param progress how far its copies of states are
- * @param shutdown whether the whole application is to stop
- * @param topicsFirst whether nothing is to change while topics of the application are missing: they are told, created, and the
- *     heartbeat comes again
+ * @param memberEpoch 0 to join, -1 to leave, -2 for a static member that leaves temporarily
+ * @param rebalanceTimeoutMs -1 if unchanged
+ * @param topology sent when joining
+ * @param owned the tasks that the member runs
+ * @param knownEndpoints the member's endpoint information epoch
+ * @param progress the member's task offsets
+ * @param shutdown whether the whole application must shut down
+ * @param topicsFirst whether missing internal topics are reported without changing any state, so that the caller can
+ *     create them and resubmit the heartbeat
  */
 public record StreamsGroupHeartbeat(
         String groupId,
@@ -45,7 +46,7 @@ public record StreamsGroupHeartbeat(
         boolean shutdown,
         boolean topicsFirst)
         implements GroupCommand<StreamsGroupHeartbeat.Reply> {
-    /** The same once all was done for the topics that could be. */
+    /** Returns this heartbeat for resubmission after the attempt to create the missing topics. */
     public StreamsGroupHeartbeat behindTopics() {
         return new StreamsGroupHeartbeat(
                 groupId,
@@ -66,17 +67,17 @@ public record StreamsGroupHeartbeat(
                 false);
     }
 
-    /** Epoch of somebody who joins. */
+    /** The member epoch of a join request. */
     public static final int JOINS = 0;
 
-    /** Epoch of somebody who leaves. */
+    /** The member epoch of a leave request. */
     public static final int LEAVES = -1;
 
     /**
-     * Sums of offsets over the changelogs of tasks.
+     * Offsets summed over the changelogs of each task.
      *
-     * @param offsets up to which the member has each state
-     * @param ends where the changelogs end
+     * @param offsets how far the member has restored each task's state
+     * @param ends the changelog end offsets
      */
     public record StateProgress(Optional<Map<TaskId, Long>> offsets, Optional<Map<TaskId, Long>> ends) {
         public static final StateProgress UNCHANGED = new StateProgress(Optional.empty(), Optional.empty());
@@ -87,7 +88,7 @@ public record StreamsGroupHeartbeat(
         }
     }
 
-    /** What keeps a group from working as it should. */
+    /** A condition that keeps a group from working normally. */
     public enum Hindrance {
         STALE_TOPOLOGY,
         MISSING_SOURCE_TOPICS,
@@ -98,19 +99,19 @@ public record StreamsGroupHeartbeat(
         MISSING_CLIENT_TAGS
     }
 
-    /** A hindrance, with a sentence for people. */
+    /** A status code with a human-readable detail. */
     public record Status(Hindrance hindrance, String detail) {}
 
-    /** Partitions that can be asked for at an endpoint, by topic. */
+    /** The partitions that can be queried at an endpoint, by topic. */
     public record EndpointPartitions(
             Endpoint endpoint, SortedMap<String, List<Integer>> active, SortedMap<String, List<Integer>> standby) {}
 
     /**
-     * The coordinator's word.
+     * The heartbeat response.
      *
-     * @param tasks what the member is to run now; empty when nothing changed
-     * @param endpoints where everybody's state can be asked for; empty when the member knows it
-     * @param missingTopics topics of the application that are to be created, with their numbers of partitions
+     * @param tasks the member's new tasks, or empty if unchanged
+     * @param endpoints the interactive query endpoints of all members, or empty if the member is up to date
+     * @param missingTopics the internal topics to create, with their partition counts
      */
     public record Reply(
             String memberId,
@@ -128,12 +129,12 @@ public record StreamsGroupHeartbeat(
             missingTopics = List.copyOf(missingTopics);
         }
 
-        /** Before anything else is done. */
+        /** Returns a response that only reports the topics to create first. */
         public static Reply missing(String memberId, List<InternalTopic> topics) {
             return new Reply(memberId, 0, 0, 0, 0, List.of(), Optional.empty(), 0, Optional.empty(), topics);
         }
 
-        /** For somebody who leaves. */
+        /** Returns the response for a leaving member. */
         public static Reply farewell(String memberId, int memberEpoch) {
             return new Reply(
                     memberId, memberEpoch, 0, 0, 0, List.of(), Optional.empty(), 0, Optional.empty(), List.of());

@@ -8,11 +8,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A member wants its assignment; the leader brings everybody's. Answered when the leader has. Immutable.
+ * Requests a member's assignment. The leader's request carries the assignments of all members, and completes the
+ * others. Immutable.
  *
- * @param protocolType checked against the group's when given (v5)
- * @param protocolName checked against the group's when given (v5)
- * @param assignments by member id; empty but for the leader
+ * @param protocolType validated against the group's if present (v5)
+ * @param protocolName validated against the group's if present (v5)
+ * @param assignments by member ID; empty except for the leader
  */
 public record SyncGroup(
         String groupId,
@@ -28,7 +29,7 @@ public record SyncGroup(
         assignments = Map.copyOf(assignments);
     }
 
-    /** What the member is to consume. */
+    /** The member's assignment. */
     public record Reply(String protocolType, String protocolName, OpaqueBytes assignment) {}
 
     @Override

@@ -7,14 +7,14 @@ import io.millrace.coordinator.group.event.GroupEvent;
 import java.util.Optional;
 
 /**
- * What the coordinator of a transaction said to {@link VerifyTransaction}. Immutable.
+ * The transaction coordinator's response to {@link VerifyTransaction}. Immutable.
  *
- * @param refusal why this shard's partition does not belong to the transaction; empty when it does
+ * @param refusal the error if this shard's partition is not part of the transaction
  */
 public record TransactionVerified(long producerId, short producerEpoch, long attempt, Optional<Refusal> refusal)
         implements GroupCommand<TransactionVerified.Reply> {
 
-    /** It was heard. */
+    /** An empty acknowledgment. */
     public record Reply() {}
 
     @Override

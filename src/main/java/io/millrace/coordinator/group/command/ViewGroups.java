@@ -11,23 +11,23 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Groups of one shard as people watch them: who is in them, who owns what, how far they are. Immutable.
+ * Fetches monitoring views of groups in one shard: members, partition owners and committed offsets. Immutable.
  *
  * @param groupIds rejected with GROUP_ID_NOT_FOUND if one of them does not exist
  */
 public record ViewGroups(List<String> groupIds) implements GroupCommand<ViewGroups.Reply> {
 
-    /** In the order of the command. */
+    /** The groups, in request order. */
     public record Reply(List<GroupView> groups) {}
 
     /**
-     * One group at one moment.
+     * A point-in-time view of one group.
      *
-     * @param state as Kafka spells it
-     * @param type as Kafka spells it
-     * @param positions of every partition that the group has committed, owns or subscribes to
-     * @param rebalanceCount since this node took the group over
-     * @param rebalances the latest ones, oldest first
+     * @param state Kafka's name for the state
+     * @param type Kafka's name for the group type
+     * @param positions every partition that the group has committed, owns or subscribes to
+     * @param rebalanceCount the number of rebalances since this broker became the coordinator
+     * @param rebalances the most recent rebalances, oldest first
      */
     public record GroupView(
             String groupId,
@@ -51,10 +51,11 @@ public record ViewGroups(List<String> groupIds) implements GroupCommand<ViewGrou
     }
 
     /**
-     * A member.
+     * A view of one member.
      *
-     * @param lastHeardMs wall-clock time of its last sign of life; empty when there was none since this node took the group over
-     * @param awaited whether the others stand still until it has joined again
+     * @param lastHeardMs the wall-clock time at which it was last seen; empty if not seen since this broker became the
+     *     coordinator
+     * @param awaited whether the other members are blocked until it rejoins
      */
     public record MemberView(
             String memberId,
@@ -62,7 +63,7 @@ public record ViewGroups(List<String> groupIds) implements GroupCommand<ViewGrou
             ClientIdentity client,
             Optional<Long> lastHeardMs,
             boolean awaited) {
-        /** One that keeps nobody waiting. */
+        /** Creates a view of a member that blocks no other member. */
         public MemberView(
                 String memberId, Optional<String> instanceId, ClientIdentity client, Optional<Long> lastHeardMs) {
             this(memberId, instanceId, client, lastHeardMs, false);
@@ -70,11 +71,11 @@ public record ViewGroups(List<String> groupIds) implements GroupCommand<ViewGrou
     }
 
     /**
-     * Where a group is in a partition.
+     * A group's committed offset and owner for one partition.
      *
-     * @param topicId {@link TopicId#ZERO} when neither the committer nor the metadata knows it
-     * @param committed empty when nothing was committed
-     * @param ownerId member that consumes it; empty when nobody does, or when only the members know
+     * @param topicId {@link TopicId#ZERO} if neither the commit nor the metadata provides it
+     * @param committed empty if no offset is committed
+     * @param ownerId the consuming member; empty if there is none or only the clients know it
      */
     public record PositionView(
             TopicId topicId, TopicPartition partition, Optional<CommittedOffset> committed, Optional<String> ownerId) {}

@@ -21,18 +21,18 @@ public record ViewNextGroups(long round, Queue queue, int maxWeight, List<String
 
     /** The queues, most urgent first. */
     public enum Queue {
-        /** Groups that have members, or had some a short time ago. */
+        /** Groups that have members or had some recently. */
         ACTIVE,
-        /** Groups without members that have changed since they were last returned. */
+        /** Empty groups that have changed since they were last returned. */
         CHANGED,
         IDLE
     }
 
     /**
-     * The groups, and what the caller is to forget.
+     * The due groups, and the groups that the caller must stop tracking.
      *
-     * @param removed groups that were deleted since the last response
-     * @param loaded in the first response after the shard was loaded, all of its groups: any other group is gone
+     * @param removed the groups deleted since the last response
+     * @param loaded all groups of the shard, in the first response after a load; any other group no longer exists
      * @param due the queues that have more groups for this round
      */
     public record Reply(List<GroupView> groups, List<String> removed, Optional<Set<String>> loaded, Set<Queue> due) {}

@@ -1,6 +1,6 @@
 /**
- * What clients and other nodes may ask of the group coordinator: each command is a record with the reply it leads to
- * inside; refusals are values. May use common, coordinator, coordinator.group.event and
+ * The requests that clients and other brokers send to the group coordinator. Each command is a record with a nested
+ * reply type; errors are returned as values. May use common, coordinator, coordinator.group.event and
  * coordinator.group.task.
  */
 @NullMarked

@@ -10,11 +10,13 @@ import io.millrace.coordinator.group.shared.GroupRefusals;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/** Whether a request comes from a member of a consumer group, in the epoch it says: the member, or why not. Stateless. */
+/**
+ * Validates the member ID and epoch of a request to a consumer group, and returns the member or an error. Stateless.
+ */
 public final class ConsumerAdmission {
     private ConsumerAdmission() {}
 
-    /** For offsets, where the epoch must be the current one. */
+    /** Validates an offset request, which requires the current member epoch. */
     public static Outcome<ConsumerMember> ofMember(ConsumerGroup group, String memberId, int memberEpoch) {
         Outcome<ConsumerMember> member = known(group, memberId);
         if (member instanceof Outcome.Done<ConsumerMember> known
@@ -30,7 +32,7 @@ public final class ConsumerAdmission {
         return member;
     }
 
-    /** For commits, which may be of an epoch before: then it depends on the partitions. */
+    /** Validates an offset commit. An earlier epoch is allowed here and then checked per partition. */
     static Outcome<ConsumerMember> ofCommit(ConsumerGroup group, String memberId, int memberEpoch) {
         Outcome<ConsumerMember> member = known(group, memberId);
         return member instanceof Outcome.Done<ConsumerMember> known
@@ -39,7 +41,7 @@ public final class ConsumerAdmission {
                 : member;
     }
 
-    /** A commit of an epoch before counts for partitions that the member has held since then. */
+    /** A commit with an earlier epoch is valid for partitions that the member has owned since that epoch. */
     static Optional<Refusal> refusalOf(
             ConsumerGroup group, ConsumerMember member, int memberEpoch, OffsetCommit.Position position) {
         MemberProgress progress = member.progress();
@@ -57,14 +59,14 @@ public final class ConsumerAdmission {
                 .orElseGet(() -> new Outcome.Refused<>(GroupRefusals.stranger(group.groupId(), memberId)));
     }
 
-    /** For whoever says its instance id too, if it has one. */
+    /** Validates the member ID and, if present, the instance ID. */
     public static Outcome<ConsumerMember> known(ConsumerGroup group, String memberId, Optional<String> instanceId) {
         return instanceId
                 .map(instance -> knownInstance(group, memberId, instance))
                 .orElseGet(() -> known(group, memberId));
     }
 
-    /** For a static member that says it is one already. */
+    /** Validates a static member that claims to be in the group already. */
     static Outcome<ConsumerMember> knownInstance(ConsumerGroup group, String memberId, String instanceId) {
         Optional<ConsumerMember> holder = group.staticMember(instanceId);
         if (holder.isPresent() && !holder.get().memberId().equals(memberId)) {
@@ -79,8 +81,8 @@ public final class ConsumerAdmission {
     }
 
     /**
-     * For heartbeats. A member may be one epoch behind when the answer that told it was lost; it proves that by owning
-     * nothing that it should not.
+     * Validates the epoch of a heartbeat. The previous epoch is accepted, in case a response was lost, if the member
+     * owns only partitions that are assigned to it.
      */
     static Outcome<ConsumerMember> inEpoch(ConsumerMember member, int receivedEpoch, Optional<PartitionSet> owned) {
         MemberProgress progress = member.progress();

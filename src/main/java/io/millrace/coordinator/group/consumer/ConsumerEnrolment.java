@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** How somebody becomes a member of a consumer group, stays one, and stops being one. Stateless. */
+/** Adds, updates and removes the members of a consumer group. Stateless. */
 public final class ConsumerEnrolment {
     private final GroupSettings.Consumer settings;
     private final TopicCatalog catalog;
@@ -32,7 +32,7 @@ public final class ConsumerEnrolment {
         this.downgrade = downgrade;
     }
 
-    /** The member that a heartbeat comes from, enrolled if it joins and is not there; with what it says about itself. */
+    /** Returns the member that sent a heartbeat, with updated metadata. A joining member is added if it is new. */
     Outcome<ConsumerMember> enrol(
             ConsumerGroup group,
             ConsumerGroupHeartbeat heartbeat,
@@ -67,7 +67,10 @@ public final class ConsumerEnrolment {
         return known;
     }
 
-    /** An instance may be taken over by another member id after it has said that it leaves for now, which classic ones do not. */
+    /**
+     * A new member ID may replace a static member only after it has left temporarily. Classic members never send such a
+     * leave.
+     */
     private static Outcome<ConsumerMember> findInstanceToReplace(
             ConsumerGroup group, ConsumerGroupHeartbeat heartbeat) {
         String instanceId = heartbeat.groupInstanceId().orElseThrow();
@@ -110,7 +113,7 @@ public final class ConsumerEnrolment {
         return group.member(member.memberId()).orElseThrow();
     }
 
-    /** A static member that is back takes its target and its partitions over; nobody else notices. */
+    /** A returning static member inherits its target assignment and partitions, without affecting other members. */
     private ConsumerMember takePlace(
             ConsumerGroup group, ConsumerMember old, String memberId, ConsumerMemberSpec spec, Turn<GroupEvent> turn) {
         drop(group, old.memberId(), turn);
@@ -136,7 +139,7 @@ public final class ConsumerEnrolment {
         turn.emit(new ConsumerGroupEvent.MemberSpecified(group.groupId(), memberId, spec));
     }
 
-    /** The same for a member that joins with the classic protocol; a stranger is given an id by the caller. */
+    /** Adds or updates a member that joins with the classic protocol. The caller generates the ID of a new member. */
     public Outcome<ConsumerMember> enrolClassic(
             ConsumerGroup group, String memberId, boolean stranger, ConsumerMemberSpec spec, Turn<GroupEvent> turn) {
         Optional<ConsumerMember> incarnation =
@@ -152,7 +155,7 @@ public final class ConsumerEnrolment {
         return mayBeNew ? enrolNew(group, memberId, spec, turn) : known;
     }
 
-    /** Raises the group's epoch, so that a new target is made. */
+    /** Bumps the group epoch, so that a new target assignment is computed. */
     void bump(ConsumerGroup group, RebalanceCause cause, Turn<GroupEvent> turn) {
         group.history().note(cause, turn.nowMs());
         raiseEpoch(group, turn);
@@ -165,9 +168,9 @@ public final class ConsumerEnrolment {
     }
 
     /**
-     * Takes members out; the others share what they had. The group may be a classic one afterwards.
+     * Removes members and has their partitions reassigned. This may downgrade the group to a classic group.
      *
-     * @param causes why, by member id
+     * @param causes the reason for each removal, by member ID
      */
     void remove(ConsumerGroup group, Map<String, RebalanceCause> causes, Turn<GroupEvent> turn) {
         causes.forEach((memberId, cause) -> {
@@ -179,7 +182,7 @@ public final class ConsumerEnrolment {
         }
     }
 
-    /** Makes it a classic group if only members of the classic protocol are left, and says whether it did. */
+    /** Downgrades the group if only classic members remain, and returns whether it did. */
     @CanIgnoreReturnValue
     public boolean downgradeIfDue(ConsumerGroup group, Turn<GroupEvent> turn) {
         boolean due = downgrade.isDue(group);
@@ -189,7 +192,7 @@ public final class ConsumerEnrolment {
         return due;
     }
 
-    /** Forgets a member and its timers, and nothing else. */
+    /** Removes a member and cancels its timers, without any other effect. */
     public static void drop(ConsumerGroup group, String memberId, Turn<GroupEvent> turn) {
         turn.emit(new ConsumerGroupEvent.MemberProgressForgotten(group.groupId(), memberId));
         turn.emit(new ConsumerGroupEvent.MemberTargetForgotten(group.groupId(), memberId));
@@ -199,7 +202,7 @@ public final class ConsumerEnrolment {
         turn.cancel(new GroupTimer.Rejoin(group.groupId(), memberId));
     }
 
-    /** What a member says that has not been here before. */
+    /** Returns the metadata of a new member. */
     private static ConsumerMemberSpec first(ConsumerGroupHeartbeat heartbeat) {
         return new ConsumerMemberSpec(
                 heartbeat.groupInstanceId(),
@@ -212,7 +215,10 @@ public final class ConsumerEnrolment {
                 Optional.empty());
     }
 
-    /** What a member said, with whatever a heartbeat says anew; whoever heartbeats so speaks the classic protocol no longer. */
+    /**
+     * Merges a heartbeat into the member's metadata. A member that sends this heartbeat no longer uses the classic
+     * protocol.
+     */
     private static ConsumerMemberSpec updated(ConsumerMemberSpec spec, ConsumerGroupHeartbeat heartbeat) {
         return new ConsumerMemberSpec(
                 heartbeat.groupInstanceId().or(() -> spec.instanceId()),

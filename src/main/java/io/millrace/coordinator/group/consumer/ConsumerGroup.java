@@ -29,20 +29,20 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /**
- * A group of the consumer protocol (KIP-848): what its members want, what the coordinator wants them to own, and what they
- * own. Owned by the worker of its coordinator shard; all of it is durable and changes by {@link #apply} only, except the
- * history, the topics that a regular expression was found to match, whom it waits for and when it heard of whom.
+ * A group that uses the consumer protocol (KIP-848): its members' subscriptions, target assignment and current
+ * assignment. Owned by the worker of its coordinator shard. All state is durable and changes only through {@link
+ * #apply}, except the rebalance history, resolved regular expressions, awaited members and last-seen times.
  *
- * <p>The group epoch rises when somebody's wishes or the topics change, the target epoch follows it when a target was made,
- * and each member's epoch follows that. A partition is held by at most one member.
+ * <p>The group epoch is bumped when a subscription or the topic metadata changes. The assignment epoch follows it once
+ * a target assignment is computed, and each member's epoch follows that. A partition is owned by at most one member.
  */
 public final class ConsumerGroup implements Group {
-    /** The collections that a classic group does not have. */
+    /** The size of the collections that a classic group does not have. */
     private static final int EXTRA_BYTES = 300;
 
     private static final int DEPARTURES_WHEN_SHEDDING = 2;
 
-    /** A member of which only a part was read so far, in a log that was compacted. */
+    /** Placeholder metadata for a member that has been only partly replayed from a compacted log. */
     private static final ConsumerMemberSpec UNSPECIFIED = new ConsumerMemberSpec(
             Optional.empty(),
             Optional.empty(),
@@ -89,7 +89,7 @@ public final class ConsumerGroup implements Group {
         }
     }
 
-    /** A tombstone may be all that a compacted log has left, so it makes no member. */
+    /** Compaction may have left only the tombstone, so it must not create a member. */
     private void forget(ConsumerGroupEvent event) {
         if (event instanceof ConsumerGroupEvent.TargetForgotten) {
             targetEpoch = 0;
@@ -151,7 +151,7 @@ public final class ConsumerGroup implements Group {
         members.put(memberId, change.apply(before));
     }
 
-    /** Whether nobody but this member holds a partition. */
+    /** Returns whether no other member owns the partition. */
     public boolean isFreeFor(String memberId, TopicId topic, int partition) {
         String holder = holders.getOrDefault(topic, Map.of()).get(partition);
         return holder == null || holder.equals(memberId);
@@ -165,12 +165,12 @@ public final class ConsumerGroup implements Group {
         return Optional.ofNullable(idsByInstance.get(instanceId)).flatMap(this::member);
     }
 
-    /** Everybody; a view. */
+    /** Returns a view of all members. */
     public Collection<ConsumerMember> members() {
         return members.values();
     }
 
-    /** Members of the classic protocol that have to join again or to ask for their assignment; soft, and to be changed. */
+    /** Returns the mutable set of classic members that must rejoin or sync. Soft state. */
     Set<String> awaited() {
         return awaited;
     }
@@ -179,7 +179,10 @@ public final class ConsumerGroup implements Group {
         lastHeardMs.put(memberId, nowMs);
     }
 
-    /** Wall-clock time of a member's last sign of life; empty when there was none since the group was loaded or converted. */
+    /**
+     * Returns the wall-clock time at which a member was last seen, or empty if not since the group was loaded or
+     * converted.
+     */
     public Optional<Long> lastHeardMs(String memberId) {
         return Optional.ofNullable(lastHeardMs.get(memberId));
     }
@@ -188,7 +191,7 @@ public final class ConsumerGroup implements Group {
         return groupEpoch;
     }
 
-    /** The epoch of the next change; the first of a group is 2, as in Kafka. */
+    /** Returns the next group epoch. The first one is 2, as in Kafka. */
     int nextEpoch() {
         return Math.max(1, groupEpoch) + 1;
     }
@@ -197,7 +200,7 @@ public final class ConsumerGroup implements Group {
         return targetEpoch;
     }
 
-    /** Whether members have changed since the latest target, and that one is as old as a target is to become. */
+    /** Returns whether the target assignment is outdated and the assignment interval has elapsed. */
     boolean isTargetDue(long nowMs, int intervalMs) {
         return groupEpoch > targetEpoch && (nowMs < targetMadeMs || nowMs - targetMadeMs >= intervalMs);
     }
@@ -210,7 +213,7 @@ public final class ConsumerGroup implements Group {
         return topics;
     }
 
-    /** Where the group stands, as Kafka spells it. */
+    /** Returns Kafka's name for the group's state. */
     @Override
     public String stateLabel() {
         if (members.isEmpty()) {
@@ -256,7 +259,7 @@ public final class ConsumerGroup implements Group {
                 && commit.groupInstanceId().isEmpty();
         boolean unfenced = commit.generationId() < 0 && members.isEmpty();
         if (unfenced || (stranger && commit.transaction().isPresent())) {
-            return Optional.empty(); // Old versions of transactional commits know no members.
+            return Optional.empty(); // Old versions of TxnOffsetCommit carry no member ID.
         }
         boolean needsEpochs = member(commit.memberId())
                 .map(member -> member.spec().classic().isEmpty())

@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The one request of the consumer protocol (KIP-848): who the member is, whether the group needs a new target, and how far
- * the member may go towards it. Stateless; changes the groups of its worker.
+ * Handles ConsumerGroupHeartbeat (KIP-848): identifies the member, updates the target assignment if needed, and
+ * reconciles the member with it. Stateless; mutates the groups of its worker.
  */
 public final class ConsumerHeartbeats {
     private final ConsumerTimings timings;
@@ -57,7 +57,7 @@ public final class ConsumerHeartbeats {
         }
     }
 
-    /** Makes a new target if one is due, and lets a member that has just been heard of take its next step. */
+    /** Computes a new target assignment if one is due, and runs the member's next reconciliation step. */
     public ConsumerMember proceed(
             ConsumerGroup group, ConsumerMember enrolled, Optional<PartitionSet> owned, Turn<GroupEvent> turn) {
         group.topics().refresh(catalog, turn.nowMs());
@@ -86,7 +86,7 @@ public final class ConsumerHeartbeats {
         return member.with(next);
     }
 
-    /** Whether the member says everything, which it does when it joins or is not sure what it was told. */
+    /** Returns whether this is a full request, which a member sends when it joins or may have missed a response. */
     private static boolean isFull(ConsumerGroupHeartbeat heartbeat) {
         return heartbeat.memberEpoch() == ConsumerValidation.JOINS
                 || (heartbeat.rebalanceTimeoutMs() >= 0

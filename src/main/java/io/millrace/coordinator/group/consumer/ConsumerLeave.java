@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Members of consumer groups that go, in either protocol. Stateless; changes the groups of its worker. */
+/** Handles members that leave a consumer group, with either protocol. Stateless; mutates the groups of its worker. */
 public final class ConsumerLeave {
     private final ConsumerEnrolment enrolment;
     private final ConsumerSessions sessions;
@@ -30,7 +30,7 @@ public final class ConsumerLeave {
         this.sessions = sessions;
     }
 
-    /** A member goes, for good or for now. */
+    /** Handles a member that leaves permanently or temporarily. */
     public void leave(
             ConsumerGroup group,
             ConsumerGroupHeartbeat heartbeat,
@@ -54,7 +54,7 @@ public final class ConsumerLeave {
         }
     }
 
-    /** Its partitions stay with it until it is back or its session is over. */
+    /** The static member keeps its partitions until it returns or its session expires. */
     private void leaveForNow(ConsumerGroup group, ConsumerMember member, Turn<GroupEvent> turn) {
         turn.emit(new ConsumerGroupEvent.MemberProgressed(
                 group.groupId(),
@@ -70,7 +70,10 @@ public final class ConsumerLeave {
         sessions.start(group, member, turn);
     }
 
-    /** Members of the classic protocol go, or an administrator removes members; all at once, for the group may change by it. */
+    /**
+     * Handles LeaveGroup from classic members or an administrator. The members are removed together, because a removal
+     * may convert the group.
+     */
     public void leave(
             ConsumerGroup group, LeaveGroup leave, ReplyToken<LeaveGroup.Reply> replyTo, Turn<GroupEvent> turn) {
         Map<String, RebalanceCause> reasons = new LinkedHashMap<>();

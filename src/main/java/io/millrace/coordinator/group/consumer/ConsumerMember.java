@@ -9,7 +9,7 @@ import io.millrace.coordinator.group.shared.GroupSizes;
 /**
  * A member of a consumer group. Immutable.
  *
- * @param target what it is to own in the end
+ * @param target its target assignment
  */
 public record ConsumerMember(String memberId, ConsumerMemberSpec spec, MemberProgress progress, PartitionSet target) {
     ConsumerMember with(ConsumerMemberSpec newSpec) {
@@ -24,7 +24,7 @@ public record ConsumerMember(String memberId, ConsumerMemberSpec spec, MemberPro
         return new ConsumerMember(memberId, spec, progress, newTarget);
     }
 
-    /** Partitions that it holds also have an assignment epoch, and an entry in the group's index of holders. */
+    /** Each owned partition also has an assignment epoch and an entry in the group's owner index. */
     long heapBytes() {
         return specBytes()
                 + GroupSizes.of(target)

@@ -9,7 +9,9 @@ import io.millrace.coordinator.group.shared.GroupTimer;
 import io.millrace.coordinator.group.shared.RebalanceCause;
 import java.util.Map;
 
-/** Signs of life of the members of consumer groups, and what happens without them. Stateless; changes the groups of its worker. */
+/**
+ * Manages the session and rebalance timeouts of consumer group members. Stateless; mutates the groups of its worker.
+ */
 public final class ConsumerSessions {
     private final ConsumerTimings timings;
     private final ConsumerEnrolment enrolment;
@@ -19,7 +21,7 @@ public final class ConsumerSessions {
         this.enrolment = enrolment;
     }
 
-    /** Gives a member its whole session timeout from now on; one of the classic protocol said how long that is. */
+    /** Restarts a member's session timeout. A classic member specifies its own timeout. */
     public void start(ConsumerGroup group, ConsumerMember member, Turn<GroupEvent> turn) {
         group.heard(member.memberId(), turn.nowMs());
         turn.schedule(new GroupTimer.Session(group.groupId(), member.memberId()), timeoutMs(group, member));
@@ -32,7 +34,7 @@ public final class ConsumerSessions {
                 .orElseGet(() -> timings.sessionTimeoutMs(group.groupId()));
     }
 
-    /** Limits the time in which a member has to give up what it was told to. */
+    /** Limits the time that a member has to revoke partitions. */
     static void watchRevocation(ConsumerGroup group, ConsumerMember member, Turn<GroupEvent> turn) {
         GroupTimer timer = new GroupTimer.Revocation(group.groupId(), member.memberId());
         if (member.progress().phase() == MemberPhase.UNREVOKED_PARTITIONS) {
@@ -42,14 +44,14 @@ public final class ConsumerSessions {
         }
     }
 
-    /** Limits the time in which a classic member has to join again, from the first time it was told to. */
+    /** Limits the time that a classic member has to rejoin, counted from when it was first asked to. */
     public static void awaitJoin(ConsumerGroup group, ConsumerMember member, Turn<GroupEvent> turn) {
         if (!group.awaited().contains(member.memberId())) {
             awaitSync(group, member, turn);
         }
     }
 
-    /** Limits the time in which a classic member that has joined has to ask for its assignment. */
+    /** Limits the time that a classic member has to sync after joining. */
     public static void awaitSync(ConsumerGroup group, ConsumerMember member, Turn<GroupEvent> turn) {
         group.awaited().add(member.memberId());
         turn.schedule(
@@ -68,7 +70,7 @@ public final class ConsumerSessions {
                         remove(group, memberId, "sent no heartbeat for " + timeoutMs(group, member) + " ms", turn));
     }
 
-    /** A member that does not give up what it was told to, within its rebalance timeout, is out. */
+    /** Fences a member that has not revoked its partitions within its rebalance timeout. */
     public void onRevocationOver(ConsumerGroup group, String memberId, Turn<GroupEvent> turn) {
         group.member(memberId)
                 .filter(member -> member.progress().phase() == MemberPhase.UNREVOKED_PARTITIONS)
@@ -76,7 +78,7 @@ public final class ConsumerSessions {
                         remove(group, memberId, "did not revoke its partitions within the rebalance timeout", turn));
     }
 
-    /** A classic member that heartbeats and does nothing else is out. */
+    /** Fences a classic member that keeps heartbeating but does not rejoin or sync. */
     public void onRejoinOver(ConsumerGroup group, String memberId, Turn<GroupEvent> turn) {
         if (group.awaited().contains(memberId)) {
             remove(group, memberId, "did not send a JoinGroup or SyncGroup request in time", turn);
@@ -87,7 +89,7 @@ public final class ConsumerSessions {
         enrolment.remove(group, Map.of(memberId, RebalanceCause.trouble("member " + memberId + " " + why)), turn);
     }
 
-    /** Gives everybody that was loaded its time again. */
+    /** Restarts the timeouts of all loaded members. */
     public void loaded(ConsumerGroup group, Turn<GroupEvent> turn) {
         for (ConsumerMember member : group.members()) {
             start(group, member, turn);

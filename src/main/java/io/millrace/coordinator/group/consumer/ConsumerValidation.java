@@ -8,7 +8,7 @@ import io.millrace.coordinator.group.command.ConsumerGroupHeartbeat;
 import io.millrace.coordinator.group.event.MemberProgress;
 import java.util.Optional;
 
-/** Heartbeats of the consumer protocol that contradict themselves, refused before any group is looked at. Stateless. */
+/** Rejects invalid consumer protocol heartbeats before any group is looked up. Stateless. */
 public final class ConsumerValidation {
     public static final int JOINS = 0;
     static final int LEAVES = -1;

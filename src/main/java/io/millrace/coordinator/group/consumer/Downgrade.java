@@ -3,11 +3,11 @@ package io.millrace.coordinator.group.consumer;
 import io.millrace.coordinator.Turn;
 import io.millrace.coordinator.group.event.GroupEvent;
 
-/** What becomes of a consumer group that only members of the classic protocol are left in. */
+/** Downgrades a consumer group in which only classic members remain. */
 public interface Downgrade {
-    /** Whether a group has lost its last member of the consumer protocol, and nothing speaks against the change. */
+    /** Returns whether the group has lost its last consumer protocol member and can be downgraded. */
     boolean isDue(ConsumerGroup group);
 
-    /** Emits the group in its classic form, in which a rebalance begins. */
+    /** Emits the group as a classic group and starts a rebalance. */
     void downgrade(ConsumerGroup group, String reason, Turn<GroupEvent> turn);
 }

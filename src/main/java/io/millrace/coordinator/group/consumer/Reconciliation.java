@@ -8,20 +8,21 @@ import java.util.Optional;
 import java.util.function.BiPredicate;
 
 /**
- * The next step of one member towards its target: give up first, then take what is free. A partition is given to a member
- * only when no other holds it, which is what keeps owners unique while members move at their own pace. Immutable.
+ * Computes one member's next step toward its target assignment: revoke first, then acquire free partitions. A partition
+ * is assigned only when no other member owns it, which keeps ownership exclusive while members converge independently.
+ * Immutable.
  *
  * <pre>
- *            nothing to give up                  all free
+ *            nothing to revoke                   all free
  *  STABLE ────────────────────────► (next epoch) ─────────► STABLE
- *    │ something to give up              ▲    │ some held by others
+ *    │ partitions to revoke              ▲    │ some owned by others
  *    ▼                                   │    ▼
- *  UNREVOKED ──── it says that it has ───┘  UNRELEASED ── others gave up ──► STABLE
+ *  UNREVOKED ─── revocation confirmed ───┘  UNRELEASED ── others revoked ──► STABLE
  * </pre>
  *
- * @param targetEpoch epoch of the target
- * @param free whether nobody but this member holds a partition
- * @param owned what the member says it owns; empty when it does not say
+ * @param targetEpoch the epoch of the target assignment
+ * @param free tests that no other member owns a partition
+ * @param owned the partitions that the member reports owning, or empty if not reported
  */
 record Reconciliation(
         MemberProgress member,

@@ -14,11 +14,11 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which topics the members of one consumer group mean. Names mean themselves; regular expressions (RE2/J, whose effort is
- * linear) are matched against all topics, and what they matched is kept for a while. Soft state, owned by its group.
+ * Resolves the subscriptions of one consumer group to topic names. Regular expressions (RE2/J, linear time) are matched
+ * against all topics, and the matches are cached. Soft state, owned by its group.
  */
 public final class SubscribedTopics {
-    /** For how long topics that are new may go unnoticed by a regular expression, at least. */
+    /** How long matches are cached. A new topic may go unmatched for this long or longer. */
     public static final int MATCHES_KEPT_MS = 10_000;
 
     private static final int EXPRESSION_BYTES = 400;
@@ -32,7 +32,10 @@ public final class SubscribedTopics {
     private final Set<String> unmatched = new HashSet<>();
     private final Map<String, Set<String>> matches = new HashMap<>();
     private long matchCount;
-    /** What those may see who brought an expression; all of them share what it finds, as in Kafka. */
+    /**
+     * The topics visible to the member that supplied each expression. All members with that expression share its
+     * matches, as in Kafka.
+     */
     private final Map<String, Predicate<String>> limits = new HashMap<>();
 
     private long matchedMs;
@@ -63,7 +66,7 @@ public final class SubscribedTopics {
         }
     }
 
-    /** An expression finds only these topics from its next matching on. */
+    /** Restricts an expression to these topics, starting with its next refresh. */
     void limit(String regex, Predicate<String> visible) {
         if (limits.size() > 2 * expressions.size()) {
             limits.keySet().retainAll(expressions.keySet());
@@ -71,19 +74,19 @@ public final class SubscribedTopics {
         limits.put(regex, visible);
     }
 
-    /** Whether any member means a topic; an expression that was not matched yet may mean any. */
+    /** Returns whether any member subscribes to the topic. An unresolved expression is assumed to match. */
     boolean includes(String topic) {
         return names.contains(topic) || !unmatched.isEmpty();
     }
 
-    /** Names of the topics that a member means, by names that may not exist and by expressions as last matched. */
+    /** Returns a member's subscribed topic names, which need not exist, plus the cached matches of its expression. */
     public Set<String> of(ConsumerMemberSpec member) {
         Set<String> ofMember = new TreeSet<>(member.topicNames());
         member.topicRegex().ifPresent(regex -> ofMember.addAll(matches.getOrDefault(regex, Set.of())));
         return ofMember;
     }
 
-    /** Matches the expressions again that are new, or all of them when the last time is long ago. */
+    /** Resolves new expressions, or all expressions if the cache has expired. */
     void refresh(TopicCatalog catalog, long nowMs) {
         if (nowMs - matchedMs >= MATCHES_KEPT_MS) {
             unmatched.addAll(expressions.keySet());
@@ -109,12 +112,14 @@ public final class SubscribedTopics {
         return names;
     }
 
-    /** A number that changes when a topic that somebody means comes, goes, is made anew or grows; 0 without topics. */
+    /**
+     * Returns a hash that changes when a subscribed topic is created, deleted, recreated or expanded; 0 without topics.
+     */
     long metadataHash(TopicCatalog catalog) {
         return names.hash(catalog);
     }
 
-    /** The names that members subscribe to or that their expressions have matched; a view. */
+    /** Returns a view of the names that members subscribe to or that their expressions have matched. */
     public Set<String> all() {
         return names.names();
     }

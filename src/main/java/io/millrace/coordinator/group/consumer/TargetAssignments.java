@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Makes the target of a consumer group with the assignor that most of its members ask for. Stateless. */
+/** Computes a consumer group's target assignment with the assignor that most members request. Stateless. */
 public final class TargetAssignments {
     private static final PartitionAssignor UNIFORM = new UniformAssignor();
     private static final List<PartitionAssignor> ASSIGNORS = List.of(UNIFORM, new RangeAssignor());
@@ -34,7 +34,7 @@ public final class TargetAssignments {
         return ASSIGNORS.stream().map(PartitionAssignor::name).toList();
     }
 
-    /** The assignor with most votes; uniform when nobody votes. */
+    /** Returns the assignor that most members request, or the uniform assignor by default. */
     public static PartitionAssignor assignorOf(ConsumerGroup group) {
         Map<String, Integer> votes = new LinkedHashMap<>();
         group.members()
@@ -48,14 +48,14 @@ public final class TargetAssignments {
                 .orElse(UNIFORM);
     }
 
-    /** Nobody looks for racks in a group whose members do not say theirs. */
+    /** Skips rack lookups if no member reports a rack. */
     private PartitionRacks racks(List<Assignee> assignees) {
         boolean anybodySaysIts =
                 assignees.stream().anyMatch(assignee -> assignee.rackId().isPresent());
         return anybodySaysIts ? catalog::racksOf : PartitionRacks.UNKNOWN;
     }
 
-    /** Makes a target for the group's epoch and stores what is different in it. */
+    /** Computes the target assignment for the group epoch and persists the changes. */
     void make(ConsumerGroup group, Turn<GroupEvent> turn) {
         Map<TopicId, Integer> partitionCounts = new LinkedHashMap<>();
         List<Assignee> assignees = new ArrayList<>(group.members().size());

@@ -1,6 +1,6 @@
 /**
- * Groups of the consumer protocol (KIP-848): members heartbeat, and the coordinator assigns the partitions and
- * reconciles each member with its target. May use common, coordinator, coordinator.group.assignor,
+ * Groups that use the consumer protocol (KIP-848): members heartbeat, and the coordinator assigns the partitions and
+ * reconciles each member with its target assignment. May use common, coordinator, coordinator.group.assignor,
  * coordinator.group.command, coordinator.group.event and coordinator.group.shared.
  */
 @NullMarked

@@ -10,11 +10,11 @@ import java.util.Map;
 import java.util.OptionalInt;
 
 /**
- * The epoch since which a member holds each of its partitions (KIP-1251). Nobody else has held them since, so that a commit of
- * that epoch or a later one is no zombie's. Immutable.
+ * The epoch at which each of a member's partitions was assigned to it (KIP-1251). No other member has owned the
+ * partition since, so a commit with that epoch or a later one cannot come from a zombie. Immutable.
  */
 public record AssignmentEpochs(Map<TopicId, Map<Integer, Integer>> byTopic) {
-    /** Of a member that holds nothing. */
+    /** The epochs of a member without partitions. */
     public static final AssignmentEpochs NONE = new AssignmentEpochs(Map.of());
 
     public AssignmentEpochs {
@@ -23,12 +23,12 @@ public record AssignmentEpochs(Map<TopicId, Map<Integer, Integer>> byTopic) {
         byTopic = Map.copyOf(copy);
     }
 
-    /** All partitions since one epoch. */
+    /** Returns the same assignment epoch for all partitions. */
     public static AssignmentEpochs since(int epoch, PartitionSet held) {
         return NONE.next(epoch, held);
     }
 
-    /** What becomes of it when a member holds these partitions from an epoch on: those that it had keep theirs. */
+    /** Returns the epochs for a new assignment. Retained partitions keep theirs, and new ones get {@code epoch}. */
     AssignmentEpochs next(int epoch, PartitionSet held) {
         Map<TopicId, Map<Integer, Integer>> next = new HashMap<>();
         held.byTopic().forEach((topic, partitions) -> {
@@ -40,13 +40,13 @@ public record AssignmentEpochs(Map<TopicId, Map<Integer, Integer>> byTopic) {
         return new AssignmentEpochs(next);
     }
 
-    /** Empty for a partition that the member does not hold. */
+    /** Returns a partition's assignment epoch, or empty if the member does not own it. */
     public OptionalInt of(TopicId topic, int partition) {
         Integer epoch = byTopic.getOrDefault(topic, Map.of()).get(partition);
         return epoch == null ? OptionalInt.empty() : OptionalInt.of(epoch);
     }
 
-    /** In the order of partitions that the member holds. */
+    /** Returns the assignment epochs of these owned partitions, in the same order. */
     public List<Integer> of(TopicId topic, Collection<Integer> partitions) {
         List<Integer> epochs = new ArrayList<>(partitions.size());
         partitions.forEach(partition -> epochs.add(of(topic, partition).orElseThrow()));

@@ -7,7 +7,7 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 
 /**
- * Classic groups as records. Key: kind 2, group string. Value:
+ * Serializes classic groups. Key: type 2, group string. Value:
  *
  * <pre>
  *  protocol type string · generation int32 · protocol nullable string · leader nullable string · state time int64 (v2+) ·
@@ -15,7 +15,7 @@ import java.util.Optional;
  *           rebalance timeout int32 (v1+) · session timeout int32 · subscription bytes · assignment bytes
  * </pre>
  *
- * Version 3 is written, as Kafka does; 4 is its flexible form.
+ * <p>Writes version 3, as Kafka does. Version 4 is its flexible form.
  */
 final class ClassicGroupCodec {
     static final int KEY = 2;
@@ -79,7 +79,7 @@ final class ClassicGroupCodec {
         return snapshot;
     }
 
-    /** Before version 1 the session timeout was the rebalance timeout too. */
+    /** Before version 1, the session timeout also served as the rebalance timeout. */
     private static ClassicGroupSnapshot.Member member(RecordReader value, int version) {
         String memberId = value.readString();
         Optional<String> instanceId = version >= 3 ? value.readOptionalString() : Optional.empty();

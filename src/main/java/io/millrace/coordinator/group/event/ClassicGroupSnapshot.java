@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A classic group between two rebalances, as it is stored. Immutable.
+ * The stored metadata of a classic group between rebalances. Immutable.
  *
  * @param protocolType empty for a group that only stores offsets
- * @param protocolName empty when there are no members
- * @param leaderId empty when there are no members
- * @param stateTimestampMs when the group came to this state; -1 when unknown, in records written by old brokers
+ * @param protocolName empty if there are no members
+ * @param leaderId empty if there are no members
+ * @param stateTimestampMs when the group entered this state; -1 in records written by old brokers
  */
 public record ClassicGroupSnapshot(
         String protocolType,

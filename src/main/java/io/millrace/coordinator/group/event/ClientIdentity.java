@@ -1,4 +1,4 @@
 package io.millrace.coordinator.group.event;
 
-/** Who a member says it is, and the address it connected from, as Kafka writes it: {@code /127.0.0.1}. Immutable. */
+/** A member's client ID and its address in Kafka's format, such as {@code /127.0.0.1}. Immutable. */
 public record ClientIdentity(String clientId, String clientHost) {}

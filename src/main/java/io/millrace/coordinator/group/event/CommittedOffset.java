@@ -4,14 +4,14 @@ import io.millrace.common.TopicId;
 import java.util.Optional;
 
 /**
- * A group's position in one partition, as it is stored. Immutable.
+ * A group's stored committed offset for one partition. Immutable.
  *
- * @param topicId the topic the position belongs to; {@link TopicId#ZERO} when the committer did not know it
- * @param offset next offset to consume
- * @param leaderEpoch of the last consumed record; -1 when unknown
- * @param metadata whatever the committer wants to remember
- * @param commitTimestampMs wall-clock time of the commit
- * @param expireTimestampMs when it expires, if the committer said how long to keep it (OffsetCommit v2-v4)
+ * @param topicId the topic ID, or {@link TopicId#ZERO} if it was unknown at commit time
+ * @param offset the next offset to consume
+ * @param leaderEpoch the leader epoch of the last consumed record, or -1 if unknown
+ * @param metadata arbitrary client metadata
+ * @param commitTimestampMs the wall-clock time of the commit
+ * @param expireTimestampMs the expiry time, if the client specified a retention (OffsetCommit v2-v4)
  */
 public record CommittedOffset(
         TopicId topicId,

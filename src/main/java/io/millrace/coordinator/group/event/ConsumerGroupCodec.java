@@ -13,17 +13,17 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Consumer groups as records; keys are kind, group and, for what belongs to a member, member. All values are flexible, of
- * version 0:
+ * Serializes consumer groups. Keys hold the record type, the group ID and, for member records, the member ID. All
+ * values are flexible, version 0:
  *
  * <pre>
  *  3 group           epoch int32 · metadata hash int64 (tag 0)
  *  5 member          instance, rack nullable strings · client id, host · topic names · regex nullable · rebalance timeout
  *                    int32 · assignor nullable · classic (tag 0): session timeout int32, protocols: name, bytes
- *  6 target epoch    epoch int32 · time it was made int64 (tag 0)
+ *  6 target epoch    epoch int32 · assignment timestamp int64 (tag 0)
  *  7 member's target topics: id, partitions
- *  8 progress        epoch, previous epoch int32 · phase int8 · assigned, pending revocation: topics, each with the epochs
- *                    since which its partitions are held (tag 0)
+ *  8 progress        epoch, previous epoch int32 · phase int8 · assigned, pending revocation: topics, each with the
+ *                    assignment epochs of its partitions (tag 0)
  * </pre>
  */
 final class ConsumerGroupCodec {
@@ -103,9 +103,9 @@ final class ConsumerGroupCodec {
     }
 
     /**
-     * A structure that may be null begins with a varint that says whether it is there. Left out, Kafka would take it for one
-     * with nothing in it, and the member for a classic one. That varint is 0 in two bytes, because the first nodes of
-     * Millrace know only a negative byte for null.
+     * A nullable structure starts with a varint presence flag. If the field were omitted, Kafka would read an empty
+     * structure and treat the member as classic. Null is written as a two-byte varint 0, because early Millrace
+     * versions recognize only a negative byte as null.
      */
     private static void writeFace(RecordWriter writer, Optional<ClassicMemberMetadata> classic) {
         classic.ifPresentOrElse(
@@ -203,7 +203,7 @@ final class ConsumerGroupCodec {
                 value.endTagged(ConsumerGroupCodec::classicFace).flatMap(Function.identity()));
     }
 
-    /** Null is the byte 0 where Kafka wrote it, and a negative one where we did. */
+    /** Null is the byte 0 if Kafka wrote the record, and a negative byte if Millrace did. */
     private static Optional<ClassicMemberMetadata> classicFace(RecordReader value) {
         if (value.readByte() <= 0) {
             return Optional.empty();
@@ -228,7 +228,7 @@ final class ConsumerGroupCodec {
         return new MemberProgress(memberEpoch, previousEpoch, phase, assigned, pending, new AssignmentEpochs(since));
     }
 
-    /** Notes since when each is held; a record that does not say it was written in the epoch of the member. */
+    /** Also collects the assignment epochs, which default to the member epoch if the record has none. */
     private static PartitionSet partitions(
             RecordReader value, int memberEpoch, Map<TopicId, Map<Integer, Integer>> since) {
         PartitionSet.Builder partitions = PartitionSet.builder();

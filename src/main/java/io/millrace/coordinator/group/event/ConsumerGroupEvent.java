@@ -2,36 +2,36 @@ package io.millrace.coordinator.group.event;
 
 import io.millrace.coordinator.group.assignor.PartitionSet;
 
-/** A change of a consumer group; each is one record of {@code __consumer_offsets}. Immutable. */
+/** A change to a consumer group. Each event is one record of {@code __consumer_offsets}. Immutable. */
 public sealed interface ConsumerGroupEvent extends GroupEvent {
-    /** The group it happened to. */
+    /** Returns the ID of the affected group. */
     String groupId();
 
     /**
-     * Somebody's wishes or the topics changed.
+     * The group epoch was bumped because a subscription or the topic metadata changed.
      *
-     * @param metadataHash of the topics that were looked at, to notice the next change
+     * @param metadataHash the hash of the subscribed topics' metadata, used to detect the next change
      */
     record GroupEpoch(String groupId, int epoch, long metadataHash) implements ConsumerGroupEvent {}
 
     record GroupForgotten(String groupId) implements ConsumerGroupEvent {}
 
-    /** A member came, or said something else about itself. */
+    /** A member joined or updated its metadata. */
     record MemberSpecified(String groupId, String memberId, ConsumerMemberSpec spec) implements ConsumerGroupEvent {}
 
     record MemberForgotten(String groupId, String memberId) implements ConsumerGroupEvent {}
 
-    /** A target was made for everybody. */
+    /** A new target assignment was computed for the group. */
     record TargetEpoch(String groupId, int epoch, long assignedMs) implements ConsumerGroupEvent {}
 
     record TargetForgotten(String groupId) implements ConsumerGroupEvent {}
 
-    /** A member's part of the target. */
+    /** A member's part of the target assignment. */
     record TargetAssigned(String groupId, String memberId, PartitionSet target) implements ConsumerGroupEvent {}
 
     record MemberTargetForgotten(String groupId, String memberId) implements ConsumerGroupEvent {}
 
-    /** A member made a step towards its target. */
+    /** A member's current assignment moved toward its target. */
     record MemberProgressed(String groupId, String memberId, MemberProgress progress) implements ConsumerGroupEvent {}
 
     record MemberProgressForgotten(String groupId, String memberId) implements ConsumerGroupEvent {}

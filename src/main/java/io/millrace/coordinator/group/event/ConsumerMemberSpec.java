@@ -5,11 +5,11 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /**
- * What a member of a consumer group has said about itself. Immutable.
+ * The metadata that a consumer group member has reported. Immutable.
  *
- * @param topicNames sorted; empty when it subscribes by regular expression only
- * @param topicRegex empty when it subscribes by name only
- * @param classic given while the member speaks the classic protocol
+ * @param topicNames sorted; empty if it subscribes only by regular expression
+ * @param topicRegex empty if it subscribes only by name
+ * @param classic present while the member uses the classic protocol
  */
 public record ConsumerMemberSpec(
         Optional<String> instanceId,
@@ -25,7 +25,7 @@ public record ConsumerMemberSpec(
         topicRegex = topicRegex.filter(regex -> !regex.isEmpty());
     }
 
-    /** Whether the target assignment may be another because of the change from this to that. */
+    /** Returns whether changing to {@code next} may change the target assignment. */
     public boolean changesAssignment(ConsumerMemberSpec next) {
         return !topicNames.equals(next.topicNames)
                 || !topicRegex.equals(next.topicRegex)
@@ -33,7 +33,7 @@ public record ConsumerMemberSpec(
                 || !serverAssignor.equals(next.serverAssignor);
     }
 
-    /** Every heartbeat makes a spec, normally from the names of the previous one. */
+    /** Every heartbeat creates a spec, normally from the already sorted names of the previous one. */
     private static boolean isSortedSet(List<String> names) {
         for (int index = 1; index < names.size(); index++) {
             if (names.get(index - 1).compareTo(names.get(index)) >= 0) {

@@ -2,7 +2,7 @@ package io.millrace.coordinator.group.event;
 
 import io.millrace.common.TopicPartition;
 
-/** A change of the durable state of groups; each is one record of {@code __consumer_offsets}. Immutable. */
+/** A change to the durable state of groups. Each event is one record of {@code __consumer_offsets}. Immutable. */
 public sealed interface GroupEvent
         permits GroupEvent.OffsetCommitted,
                 GroupEvent.TransactionalOffsetCommitted,
@@ -14,24 +14,24 @@ public sealed interface GroupEvent
                 ShareGroupEvent,
                 StreamsGroupEvent {
 
-    /** A position was kept, in place of an older one. */
+    /** An offset was committed, replacing any earlier one. */
     record OffsetCommitted(String groupId, TopicPartition partition, CommittedOffset committed) implements GroupEvent {}
 
-    /** A position was kept until the producer's transaction ends. */
+    /** An offset was committed in a transaction and is pending until that ends. */
     record TransactionalOffsetCommitted(
             long producerId, short producerEpoch, String groupId, TopicPartition partition, CommittedOffset committed)
             implements GroupEvent {}
 
-    /** The positions that a producer's transaction holds count from now on, or are gone. */
+    /** A producer's transaction ended, and its pending offsets are committed or discarded. */
     record TransactionEnded(long producerId, short producerEpoch, int coordinatorEpoch, boolean commit)
             implements GroupEvent {}
 
-    /** A position was deleted or has expired. */
+    /** A committed offset was deleted or has expired. */
     record OffsetForgotten(String groupId, TopicPartition partition) implements GroupEvent {}
 
-    /** A classic group has a new generation with its assignment, a replaced static member, or no members any more. */
+    /** A classic group has a new generation and assignment, has replaced a static member, or has become empty. */
     record ClassicGroupStored(String groupId, ClassicGroupSnapshot snapshot) implements GroupEvent {}
 
-    /** A group is gone; its offsets go by events of their own. */
+    /** A group was deleted. Its offsets are deleted by separate events. */
     record ClassicGroupForgotten(String groupId) implements GroupEvent {}
 }

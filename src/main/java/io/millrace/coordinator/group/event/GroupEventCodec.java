@@ -9,8 +9,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Group events as Kafka's records of {@code __consumer_offsets}. A key begins with an int16 that tells the kind; a value
- * begins with an int16 that tells its version, and none at all means that the thing is gone. Stateless.
+ * Serializes group events in Kafka's {@code __consumer_offsets} record format. A key starts with an int16 record type
+ * and a value with an int16 version. A null value is a tombstone. Stateless.
  */
 public final class GroupEventCodec implements EventCodec<GroupEvent> {
     @Override
@@ -77,14 +77,17 @@ public final class GroupEventCodec implements EventCodec<GroupEvent> {
         };
     }
 
-    /** Kinds 4, 16 and 18 hold what Kafka has resolved for its groups, and what is resolved anew here. */
+    /**
+     * Types 4, 16 and 18 hold metadata that Kafka resolved for its groups. It is resolved again here, so nothing is
+     * lost.
+     */
     @Override
     public Optional<String> missed(ByteBuffer key) {
         int kind = new RecordReader(key).readShort();
         return kind <= StreamsGroupCodec.TOPOLOGY ? Optional.empty() : Optional.of("record type " + kind);
     }
 
-    /** Only commits of offsets may be part of a transaction, as in Kafka; other records say nothing there. */
+    /** Only offset commits can be transactional, as in Kafka. Other transactional records are ignored. */
     @Override
     public Optional<GroupEvent> decode(Framing.InTransaction transaction, ByteBuffer key, @Nullable ByteBuffer value) {
         return decode(key, value)

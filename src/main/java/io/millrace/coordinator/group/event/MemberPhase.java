@@ -1,14 +1,14 @@
 package io.millrace.coordinator.group.event;
 
-/** How far a member of a consumer group or a streams group is on the way to its target. */
+/** The reconciliation state of a consumer group or streams group member. */
 public enum MemberPhase {
-    /** It owns what its epoch gives it. */
+    /** The member owns the full assignment of its epoch. */
     STABLE(0),
 
-    /** It was told to give partitions up and has not said that it has; until then it stays in its epoch. */
+    /** The member must revoke partitions and stays in its epoch until it confirms that. */
     UNREVOKED_PARTITIONS(1),
 
-    /** It is in the target's epoch, and some of its partitions are still with others. */
+    /** The member is in the target epoch, but other members still own some of its partitions. */
     UNRELEASED_PARTITIONS(2);
 
     private final int code;
@@ -21,7 +21,7 @@ public enum MemberPhase {
         return code;
     }
 
-    /** Records about members of streams groups count from 1. */
+    /** Streams group records number the states from 1. */
     int streamsCode() {
         return code + 1;
     }

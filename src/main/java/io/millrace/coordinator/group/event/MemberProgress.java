@@ -3,13 +3,13 @@ package io.millrace.coordinator.group.event;
 import io.millrace.coordinator.group.assignor.PartitionSet;
 
 /**
- * Where a member of a consumer group is: its epoch and what it owns. Immutable.
+ * The current assignment and epoch of a consumer group member. Immutable.
  *
- * @param memberEpoch epoch that its next heartbeat must carry; {@link #AWAY} for a static member that left for now
- * @param previousEpoch epoch before, which it may still carry when an answer got lost
- * @param assigned what it may consume
- * @param pendingRevocation what it may still be consuming and was told to give up
- * @param since since when it has held each of both
+ * @param memberEpoch the epoch expected in its next heartbeat; {@link #AWAY} for a static member that left temporarily
+ * @param previousEpoch the previous epoch, which it may still send if a response was lost
+ * @param assigned the partitions that it may consume
+ * @param pendingRevocation the partitions that it must revoke and may still be consuming
+ * @param since the assignment epochs of the partitions in both sets
  */
 public record MemberProgress(
         int memberEpoch,
@@ -18,19 +18,19 @@ public record MemberProgress(
         PartitionSet assigned,
         PartitionSet pendingRevocation,
         AssignmentEpochs since) {
-    /** Epoch of a static member that left and is expected back. */
+    /** The epoch of a static member that has left temporarily. */
     public static final int AWAY = -2;
 
-    /** A member that has nothing yet. */
+    /** The state of a new member without partitions. */
     public static final MemberProgress NEW =
             new MemberProgress(0, 0, MemberPhase.STABLE, PartitionSet.EMPTY, PartitionSet.EMPTY, AssignmentEpochs.NONE);
 
-    /** Everything that nobody else may consume because of this member. */
+    /** Returns the assigned partitions and those pending revocation, which no other member may consume. */
     public PartitionSet held() {
         return pendingRevocation.isEmpty() ? assigned : assigned.plus(pendingRevocation);
     }
 
-    /** The same in another epoch, remembering this one. */
+    /** Returns the next state, with the current epoch as the previous epoch. */
     public MemberProgress to(int epoch, MemberPhase next, PartitionSet nextAssigned, PartitionSet nextPending) {
         int previous = epoch == memberEpoch ? previousEpoch : memberEpoch;
         AssignmentEpochs nextSince = since.next(epoch, nextAssigned.plus(nextPending));

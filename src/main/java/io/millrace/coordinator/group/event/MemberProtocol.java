@@ -1,4 +1,4 @@
 package io.millrace.coordinator.group.event;
 
-/** A way to assign partitions that a member knows (an assignor of the client), with its subscription for it. Immutable. */
+/** A protocol (client-side assignor) that a member supports, with its subscription for that protocol. Immutable. */
 public record MemberProtocol(String name, OpaqueBytes metadata) {}

@@ -9,14 +9,15 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 
 /**
- * Committed offsets as records. Key: kind 1 (0 in very old logs), group string, topic string, partition int32. Value, by
- * version:
+ * Serializes committed offsets. Key: type 1 (0 in very old logs), group string, topic string, partition int32. Value,
+ * by version:
  *
  * <pre>
  *  offset int64 · leader epoch int32 (v3+) · metadata string · commit time int64 · expiry time int64 (v1) · topic id (v4+, tag 0)
  * </pre>
  *
- * As Kafka does, version 1 is written when the committer asked for an expiry time, else 4, the only flexible one.
+ * <p>As in Kafka, version 1 is written if the client specified an expiry time, and otherwise version 4, the only
+ * flexible one.
  */
 final class OffsetCommitCodec {
     static final int OLD_KEY = 0;

@@ -4,8 +4,8 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * Bytes that the coordinator carries for the members and never looks into: subscriptions and assignments of the classic
- * protocol. Immutable; equal when the bytes are.
+ * Bytes that the coordinator relays without interpreting them: the subscriptions and assignments of the classic
+ * protocol. Immutable; compared by content.
  */
 public final class OpaqueBytes {
     public static final OpaqueBytes EMPTY = new OpaqueBytes(new byte[0]);
@@ -16,17 +16,17 @@ public final class OpaqueBytes {
         this.bytes = bytes;
     }
 
-    /** Takes over the array: its owner must not change it any more. */
+    /** Wraps the array without copying. The caller must not modify it afterwards. */
     public static OpaqueBytes of(byte[] bytes) {
         return bytes.length == 0 ? EMPTY : new OpaqueBytes(bytes);
     }
 
-    /** The bytes themselves; not to be changed. */
+    /** Returns the backing array, which must not be modified. */
     public byte[] array() {
         return bytes;
     }
 
-    /** The bytes for reading. */
+    /** Returns a buffer for reading the bytes. */
     public ByteBuffer buffer() {
         return ByteBuffer.wrap(bytes).asReadOnlyBuffer();
     }

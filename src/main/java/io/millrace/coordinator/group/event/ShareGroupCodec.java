@@ -11,15 +11,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Share groups as records; keys are kind, group and, for what belongs to a member, member. All values are flexible, of version 0:
+ * Serializes share groups. Keys hold the record type, the group ID and, for member records, the member ID. All values
+ * are flexible, version 0:
  *
  * <pre>
  *  10 member           rack nullable string · client id, host · topic names
  *  11 group            epoch int32 · metadata hash int64
- *  12 target epoch     epoch int32 · time it was made int64 (tag 0)
+ *  12 target epoch     epoch int32 · assignment timestamp int64 (tag 0)
  *  13 member's target  topics: id, partitions
- *  14 what it was told epoch, previous epoch int32 · state int8 · topics: id, partitions
- *  15 states           topics that get a state, that have one: id, name, partitions · topics whose state is deleted: id, name
+ *  14 assignment       epoch, previous epoch int32 · state int8 · topics: id, partitions
+ *  15 states           initializing, initialized topics: id, name, partitions · deleting topics: id, name
  * </pre>
  */
 final class ShareGroupCodec {
@@ -178,7 +179,7 @@ final class ShareGroupCodec {
         return new ShareGroupEvent.MemberTold(groupId, memberId, epoch, previousEpoch, partitions(body));
     }
 
-    /** What Kafka was about to begin is begun again here, and what it was about to delete is not known any more. */
+    /** Topics that Kafka was initializing are initialized again, and topics that it was deleting are ignored. */
     private static ShareGroupEvent states(String groupId, RecordReader body) {
         body.readAll(ShareGroupCodec::sharedTopic);
         return new ShareGroupEvent.StatesKept(groupId, body.readAll(ShareGroupCodec::sharedTopic));

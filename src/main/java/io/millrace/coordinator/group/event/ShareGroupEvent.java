@@ -4,45 +4,45 @@ import io.millrace.common.TopicId;
 import io.millrace.coordinator.group.assignor.PartitionSet;
 import java.util.List;
 
-/** A change of a share group; each is one record of {@code __consumer_offsets}. Immutable. */
+/** A change to a share group. Each event is one record of {@code __consumer_offsets}. Immutable. */
 public sealed interface ShareGroupEvent extends GroupEvent {
-    /** The group it happened to. */
+    /** Returns the ID of the affected group. */
     String groupId();
 
-    /** A member came, or said something else about itself. */
+    /** A member joined or updated its metadata. */
     record MemberSpecified(String groupId, String memberId, ShareMemberSpec spec) implements ShareGroupEvent {}
 
     record MemberForgotten(String groupId, String memberId) implements ShareGroupEvent {}
 
-    /** Somebody's wishes or the topics changed. */
+    /** The group epoch was bumped because a subscription or the topic metadata changed. */
     record GroupEpoch(String groupId, int epoch, long metadataHash) implements ShareGroupEvent {}
 
     record GroupForgotten(String groupId) implements ShareGroupEvent {}
 
-    /** A target was made for everybody. */
+    /** A new target assignment was computed for the group. */
     record TargetEpoch(String groupId, int epoch, long assignedMs) implements ShareGroupEvent {}
 
     record TargetForgotten(String groupId) implements ShareGroupEvent {}
 
-    /** A member's part of the target. */
+    /** A member's part of the target assignment. */
     record TargetAssigned(String groupId, String memberId, PartitionSet target) implements ShareGroupEvent {}
 
     record MemberTargetForgotten(String groupId, String memberId) implements ShareGroupEvent {}
 
-    /** A member was told its part of a target. */
+    /** A member was sent its assignment. */
     record MemberTold(String groupId, String memberId, int epoch, int previousEpoch, PartitionSet assigned)
             implements ShareGroupEvent {}
 
     record MemberToldForgotten(String groupId, String memberId) implements ShareGroupEvent {}
 
-    /** Partitions of a topic, which is also named, for people who read the log. */
+    /** Partitions of a topic. The topic name is included to make the log readable. */
     record SharedTopic(TopicId topicId, String name, List<Integer> partitions) {
         public SharedTopic {
             partitions = List.copyOf(partitions);
         }
     }
 
-    /** For which partitions there is a state of the group now; members get no others. */
+    /** The partitions for which the group has share state. Only these are assigned to members. */
     record StatesKept(String groupId, List<SharedTopic> initialized) implements ShareGroupEvent {
         public StatesKept {
             initialized = List.copyOf(initialized);

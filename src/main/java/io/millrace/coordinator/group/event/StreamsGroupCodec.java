@@ -12,15 +12,16 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Streams groups as records; keys are kind, group and, for what belongs to a member, member. All values are flexible, of version 0:
+ * Serializes streams groups. Keys hold the record type, the group ID and, for member records, the member ID. All values
+ * are flexible, version 0:
  *
  * <pre>
- *  17 group            epoch int32 · metadata hash int64 · epoch of the topology that is ready int32 (tag 0) · configs: key, value
- *                      (tag 1) · what Kafka's plugin for descriptions keeps int32 (tags 2, 3)
+ *  17 group            epoch int32 · metadata hash int64 · validated topology epoch int32 (tag 0) · configs: key, value
+ *                      (tag 1) · state of Kafka's topology description plugin int32 (tags 2, 3)
  *  19 member           instance, rack nullable strings · client id, host · rebalance timeout, topology epoch int32 · process id ·
  *                      endpoint nullable: host, port uint16 · tags: key, value
- *  20 target epoch     epoch int32 · time it was made int64 (tag 0)
- *  21 member's target  tasks in their three roles ({@link TasksCodec})
+ *  20 target epoch     epoch int32 · assignment timestamp int64 (tag 0)
+ *  21 member's target  active, standby and warm-up tasks ({@link TasksCodec})
  *  22 progress         epoch, previous epoch int32 · phase int8 · assigned, pending revocation: tasks
  *  23 topology         {@link StreamsTopologyCodec}
  * </pre>
@@ -140,7 +141,7 @@ final class StreamsGroupCodec {
                 .finish();
     }
 
-    /** Pairs of texts, as Kafka has them in records of several kinds. */
+    /** Writes string key-value pairs, which several of Kafka's record types contain. */
     static void write(RecordWriter writer, Map<String, String> pairs) {
         writer.writeAll(
                 pairs.entrySet(),
@@ -240,7 +241,7 @@ final class StreamsGroupCodec {
         return pair;
     }
 
-    /** The last one of each key counts. */
+    /** The last value of a duplicate key wins. */
     static SortedMap<String, String> pairs(Collection<Map.Entry<String, String>> pairs) {
         SortedMap<String, String> byKey = new TreeMap<>();
         List.copyOf(pairs).forEach(pair -> byKey.put(pair.getKey(), pair.getValue()));

@@ -4,19 +4,19 @@ import io.millrace.coordinator.group.task.Tasks;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** A change of a streams group; each is one record of {@code __consumer_offsets}. Immutable. */
+/** A change to a streams group. Each event is one record of {@code __consumer_offsets}. Immutable. */
 public sealed interface StreamsGroupEvent extends GroupEvent {
-    /** The group it happened to. */
+    /** Returns the ID of the affected group. */
     String groupId();
 
     /**
-     * Members, topics or settings changed.
+     * The group epoch was bumped because members, topics or configs changed.
      *
-     * @param metadataHash of the topics that were looked at, to notice the next change
-     * @param readyTopologyEpoch epoch of the topology whose topics are all there as they must be; -1 where they are not
-     * @param configs what tasks are handed out by
-     * @param storedDescription what a plugin of Kafka's has kept; only Kafka needs it
-     * @param failedDescription what such a plugin has refused; only Kafka needs it
+     * @param metadataHash the hash of the topics' metadata, used to detect the next change
+     * @param readyTopologyEpoch the topology epoch if all of its topics exist and are valid, otherwise -1
+     * @param configs the assignment configs
+     * @param storedDescription what Kafka's topology description plugin has stored; used only by Kafka
+     * @param failedDescription what that plugin has rejected; used only by Kafka
      */
     record GroupEpoch(
             String groupId,
@@ -43,27 +43,27 @@ public sealed interface StreamsGroupEvent extends GroupEvent {
 
     record GroupForgotten(String groupId) implements StreamsGroupEvent {}
 
-    /** The application has this topology from now on. */
+    /** The application's topology was set. */
     record TopologyStored(String groupId, StreamsTopology topology) implements StreamsGroupEvent {}
 
     record TopologyForgotten(String groupId) implements StreamsGroupEvent {}
 
-    /** A member came, or said something else about itself. */
+    /** A member joined or updated its metadata. */
     record MemberSpecified(String groupId, String memberId, StreamsMemberSpec spec) implements StreamsGroupEvent {}
 
     record MemberForgotten(String groupId, String memberId) implements StreamsGroupEvent {}
 
-    /** A target was made for everybody. */
+    /** A new target assignment was computed for the group. */
     record TargetEpoch(String groupId, int epoch, long assignedMs) implements StreamsGroupEvent {}
 
     record TargetForgotten(String groupId) implements StreamsGroupEvent {}
 
-    /** A member's part of the target. */
+    /** A member's part of the target assignment. */
     record TargetAssigned(String groupId, String memberId, Tasks target) implements StreamsGroupEvent {}
 
     record MemberTargetForgotten(String groupId, String memberId) implements StreamsGroupEvent {}
 
-    /** A member made a step towards its target. */
+    /** A member's current assignment moved toward its target. */
     record MemberProgressed(String groupId, String memberId, StreamsProgress progress) implements StreamsGroupEvent {}
 
     record MemberProgressForgotten(String groupId, String memberId) implements StreamsGroupEvent {}

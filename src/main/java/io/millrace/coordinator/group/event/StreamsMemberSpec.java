@@ -5,12 +5,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What a member of a streams group has said about itself: one thread of an instance of the application. Immutable.
+ * The metadata that a streams group member has reported. A member is one stream thread of an application instance.
+ * Immutable.
  *
- * @param topologyEpoch of the topology that it runs
- * @param processId by which members of one instance are known; they share its disk
- * @param endpoint where the instance answers questions about its state
- * @param tags such as the zone it is in, by which copies are spread
+ * @param topologyEpoch the epoch of the topology that it runs
+ * @param processId identifies the instance, whose members share a state directory
+ * @param endpoint the instance's interactive query endpoint
+ * @param tags client tags, such as the zone, across which standby tasks are spread
  */
 public record StreamsMemberSpec(
         Optional<String> instanceId,
@@ -21,7 +22,7 @@ public record StreamsMemberSpec(
         String processId,
         Optional<Endpoint> endpoint,
         SortedMap<String, String> tags) {
-    /** Somebody of whom only a part was read so far, in a log that was compacted. */
+    /** Placeholder metadata for a member that has been only partly replayed from a compacted log. */
     public static final StreamsMemberSpec UNKNOWN = new StreamsMemberSpec(
             Optional.empty(),
             Optional.empty(),
@@ -36,10 +37,10 @@ public record StreamsMemberSpec(
         tags = new TreeMap<>(tags);
     }
 
-    /** An address that the application names, for its own use. */
+    /** An application-defined address. */
     public record Endpoint(String host, int port) {}
 
-    /** Whether tasks may have to be handed out anew because of the change from this to that. */
+    /** Returns whether changing to {@code next} may change the task assignment. */
     public boolean changesAssignment(StreamsMemberSpec next) {
         return topologyEpoch != next.topologyEpoch
                 || !rackId.equals(next.rackId)

@@ -8,13 +8,14 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 
 /**
- * Where a member of a streams group is: its epoch and its tasks. Immutable.
+ * The current tasks and epoch of a streams group member. Immutable.
  *
- * @param memberEpoch epoch that its next heartbeat must carry; {@link MemberProgress#AWAY} for a static member that left for now
- * @param previousEpoch epoch before, which it may still carry when an answer got lost
- * @param assigned what it is to run
- * @param pendingRevocation what it may still be running and was told to give up
- * @param since epochs since which it has had its active tasks, also those that it is to give up
+ * @param memberEpoch the epoch expected in its next heartbeat; {@link MemberProgress#AWAY} for a static member that
+ *     left temporarily
+ * @param previousEpoch the previous epoch, which it may still send if a response was lost
+ * @param assigned the tasks that it must run
+ * @param pendingRevocation the tasks that it must revoke and may still be running
+ * @param since the assignment epochs of its active tasks, including those pending revocation
  */
 public record StreamsProgress(
         int memberEpoch,
@@ -23,11 +24,11 @@ public record StreamsProgress(
         Tasks assigned,
         Tasks pendingRevocation,
         SortedMap<TaskId, Integer> since) {
-    /** A member that has nothing yet. */
+    /** The state of a new member without tasks. */
     public static final StreamsProgress NEW =
             new StreamsProgress(0, 0, MemberPhase.STABLE, Tasks.NONE, Tasks.NONE, new TreeMap<>());
 
-    /** The same in another epoch, remembering this one. */
+    /** Returns the next state, with the current epoch as the previous epoch. */
     public StreamsProgress to(int epoch, MemberPhase next, Tasks nextAssigned, Tasks nextPending) {
         int previous = epoch == memberEpoch ? previousEpoch : memberEpoch;
         SortedMap<TaskId, Integer> nextSince = new TreeMap<>();
@@ -40,7 +41,7 @@ public record StreamsProgress(
         tasks.forEach(task -> nextSince.put(task, since.getOrDefault(task, epoch)));
     }
 
-    /** The same of a static member that left for now, or is back under another id. */
+    /** Returns the state of a static member that has left temporarily or has returned under a new ID. */
     public StreamsProgress resting(int epoch) {
         return new StreamsProgress(
                 epoch, epoch == 0 ? 0 : previousEpoch, MemberPhase.STABLE, assigned, Tasks.NONE, since);

@@ -10,10 +10,11 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * What a Kafka Streams application reads, keeps and writes, as its members say it when they join. Immutable.
+ * The topics that a Kafka Streams application reads, writes and stores state in, as its members report when they join.
+ * Immutable.
  *
- * @param epoch raised by whoever changes the application
- * @param subtopologies parts that are not connected but by topics, in the order in which they were said
+ * @param epoch incremented by the user when the application changes
+ * @param subtopologies the parts that are connected only through topics, in the reported order
  */
 public record StreamsTopology(int epoch, List<Subtopology> subtopologies) {
     public StreamsTopology {
@@ -21,14 +22,14 @@ public record StreamsTopology(int epoch, List<Subtopology> subtopologies) {
     }
 
     /**
-     * One part; a task of it has one partition of each topic that it reads.
+     * A subtopology. Each of its tasks reads one partition of each source topic.
      *
-     * @param sourceTopics topics of others that it reads
-     * @param sourcePatterns regular expressions for such topics
-     * @param changelogs topics with its state
-     * @param repartitionSinks topics within the application that it writes
-     * @param repartitionSources such topics that it reads
-     * @param copartitioned sets of what it reads that need the same number of partitions
+     * @param sourceTopics the external topics that it reads
+     * @param sourcePatterns regular expressions for external source topics
+     * @param changelogs the changelog topics of its state stores
+     * @param repartitionSinks the repartition topics that it writes
+     * @param repartitionSources the repartition topics that it reads
+     * @param copartitioned the groups of sources that must have the same partition count
      */
     public record Subtopology(
             String id,
@@ -47,7 +48,7 @@ public record StreamsTopology(int epoch, List<Subtopology> subtopologies) {
             copartitioned = List.copyOf(copartitioned);
         }
 
-        /** Names of all that it reads. */
+        /** Returns the names of all topics that it reads. */
         public List<String> reads() {
             List<String> names = new ArrayList<>(sourceTopics);
             repartitionSources.forEach(topic -> names.add(topic.name()));
@@ -55,7 +56,7 @@ public record StreamsTopology(int epoch, List<Subtopology> subtopologies) {
         }
     }
 
-    /** Topics that need the same number of partitions, as places in the lists of their part. */
+    /** Topics that must have the same partition count, as indexes into the lists of their subtopology. */
     public record Copartitioned(
             List<Integer> sourceTopics, List<Integer> sourcePatterns, List<Integer> repartitionSources) {
         public Copartitioned {
@@ -66,10 +67,10 @@ public record StreamsTopology(int epoch, List<Subtopology> subtopologies) {
     }
 
     /**
-     * A topic that belongs to the application.
+     * An internal topic of the application.
      *
-     * @param partitions 0 where they follow from what is read
-     * @param replicationFactor 0 for the cluster's default
+     * @param partitions 0 if the count is derived from the source topics
+     * @param replicationFactor 0 for the cluster default
      */
     public record InternalTopic(String name, int partitions, int replicationFactor, SortedMap<String, String> configs) {
         public InternalTopic {
@@ -77,7 +78,7 @@ public record StreamsTopology(int epoch, List<Subtopology> subtopologies) {
         }
     }
 
-    /** Every topic that it reads or keeps its state in. */
+    /** Returns all source and changelog topics. */
     public SortedSet<String> topics() {
         SortedSet<String> names = new TreeSet<>();
         for (Subtopology part : subtopologies) {
@@ -87,7 +88,7 @@ public record StreamsTopology(int epoch, List<Subtopology> subtopologies) {
         return names;
     }
 
-    /** The parts by what they read. */
+    /** Returns the subtopologies by the topics that they read. */
     public Map<String, Subtopology> readers() {
         Map<String, Subtopology> readers = new TreeMap<>();
         subtopologies.forEach(part -> part.reads().forEach(topic -> readers.put(topic, part)));

@@ -8,12 +8,12 @@ import io.millrace.coordinator.group.event.StreamsTopology.Subtopology;
 import java.util.List;
 
 /**
- * The topology of a streams group in its record:
+ * Serializes the topology of a streams group.
  *
  * <pre>
- *  epoch int32 · parts: id · source topics · source patterns · changelogs · repartition sinks · repartition sources ·
- *                       topics that need as many partitions: places in the lists of sources, int16
- *  a topic of the application: name · partitions int32 · replicas int16 · configs: key, value
+ *  epoch int32 · subtopologies: id · source topics · source patterns · changelogs · repartition sinks · repartition sources ·
+ *                               copartition groups: indexes into the source lists, int16
+ *  internal topic: name · partitions int32 · replicas int16 · configs: key, value
  * </pre>
  */
 final class StreamsTopologyCodec {

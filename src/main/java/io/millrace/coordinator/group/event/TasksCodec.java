@@ -13,13 +13,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Tasks within records: for each role the parts of the topology, each with its partitions, and with the epochs since which they are
- * held where that is told (tag 0).
+ * Serializes tasks: for each role, the subtopologies with their partitions and, where present, their assignment epochs
+ * (tag 0).
  */
 final class TasksCodec {
     private TasksCodec() {}
 
-    /** Collects epochs while tasks are read. */
+    /** Collects assignment epochs while tasks are read. */
     record Since(int memberEpoch, SortedMap<TaskId, Integer> epochs) {
         Since(int memberEpoch) {
             this(memberEpoch, new TreeMap<>());
@@ -58,7 +58,7 @@ final class TasksCodec {
         return read(value, new Since(0));
     }
 
-    /** A record that does not say since when tasks are held was written in the epoch of the member. */
+    /** Assignment epochs default to the member epoch if the record has none. */
     static Tasks read(RecordReader value, Since since) {
         SortedSet<TaskId> active = readRole(value, since);
         Since untold = new Since(0);

@@ -4,13 +4,13 @@ import io.millrace.common.TopicId;
 import io.millrace.coordinator.group.assignor.PartitionSet;
 import java.util.List;
 
-/** Partitions of one topic by its id, ascending. Immutable. */
+/** A topic ID and partitions of that topic in ascending order. Immutable. */
 public record TopicPartitions(TopicId topicId, List<Integer> partitions) {
     public TopicPartitions {
         partitions = List.copyOf(partitions);
     }
 
-    /** The same, grouped by topic. */
+    /** Groups a partition set by topic. */
     public static List<TopicPartitions> of(PartitionSet partitions) {
         return partitions.byTopic().entrySet().stream()
                 .map(entry -> new TopicPartitions(entry.getKey(), List.copyOf(entry.getValue())))

@@ -1,6 +1,6 @@
 /**
- * What is kept of groups: each event is one record of {@code __consumer_offsets}, in Kafka's format. May use common,
- * coordinator, coordinator.group.assignor and coordinator.group.task.
+ * The durable state of groups. Each event is one record of {@code __consumer_offsets}, in Kafka's format. May use
+ * common, coordinator, coordinator.group.assignor and coordinator.group.task.
  */
 @NullMarked
 package io.millrace.coordinator.group.event;

@@ -30,9 +30,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Members of the classic protocol in a consumer group: joining tells what they want and own, syncing tells them what they
- * may own, and a heartbeat tells them to join again when their next step is due. None of them leads; the coordinator assigns.
- * Stateless; changes the groups of its worker.
+ * Serves classic protocol members in a consumer group. JoinGroup reports the subscription and owned partitions,
+ * SyncGroup returns the assignment, and Heartbeat asks the member to rejoin when its next reconciliation step is due.
+ * There is no leader; the coordinator assigns. Stateless; mutates the groups of its worker.
  */
 public final class ClassicInConsumerGroup {
     private final MigrationPolicy policy;
@@ -92,7 +92,7 @@ public final class ClassicInConsumerGroup {
                         + " members can join it.");
     }
 
-    /** The group may be a classic one again some day, and then its members need a protocol in common. */
+    /** The group may be downgraded later, and its members then need a common protocol. */
     private static boolean agrees(ConsumerGroup group, JoinGroup join) {
         return ProtocolVotes.agree(
                 group.members().stream()
@@ -201,7 +201,7 @@ public final class ClassicInConsumerGroup {
         }
     }
 
-    /** Somebody who has just joined and has to give up partitions first is not behind: it joins again when it has. */
+    /** A member that has just joined and must first revoke partitions is not behind: it rejoins after revoking them. */
     private static boolean isBehind(ConsumerGroup group, ConsumerMember member) {
         return group.groupEpoch() > member.progress().memberEpoch()
                 && member.progress().phase() != MemberPhase.UNREVOKED_PARTITIONS;
@@ -216,7 +216,7 @@ public final class ClassicInConsumerGroup {
                 };
     }
 
-    /** A join costs a client more than a heartbeat, so it is called when all that it waits for is free. */
+    /** Rejoining is more expensive than a heartbeat, so it is requested only once all awaited partitions are free. */
     private static boolean waitsForNothing(ConsumerGroup group, ConsumerMember member) {
         return member.target()
                 .filter((topic, partition) -> !group.isFreeFor(member.memberId(), topic, partition))
@@ -246,7 +246,7 @@ public final class ClassicInConsumerGroup {
                 : new Outcome.Refused<>(GroupRefusals.stranger(group.groupId(), memberId));
     }
 
-    /** What a member of the classic protocol says when it joins. */
+    /** Returns the member metadata of a classic join request. */
     private static ConsumerMemberSpec spec(JoinGroup join, ConsumerProtocol.Subscription subscription) {
         return new ConsumerMemberSpec(
                 join.groupInstanceId(),

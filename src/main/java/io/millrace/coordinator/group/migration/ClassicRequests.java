@@ -22,8 +22,8 @@ import io.millrace.coordinator.group.shared.GroupTimer;
 import java.util.Optional;
 
 /**
- * Requests of members of the classic protocol, brought to whatever their group is now: a classic group, or a consumer group
- * that they are guests of. Stateless but for the groups it is given.
+ * Routes classic protocol requests by the group's current type: to a classic group, or to a consumer group with classic
+ * members. Has no state of its own.
  */
 public final class ClassicRequests {
     private final Groups groups;
@@ -119,7 +119,7 @@ public final class ClassicRequests {
         }
     }
 
-    /** A commit may be a sign of life. */
+    /** An offset commit may count as a heartbeat. */
     public void committed(OffsetCommit commit, Turn<GroupEvent> turn) {
         groups.classic(commit.groupId()).ifPresent(group -> sessions.committed(group, commit, turn));
     }
@@ -128,7 +128,7 @@ public final class ClassicRequests {
         groups.classic(session.groupId()).ifPresent(group -> sessions.onSessionOver(group, session.memberId(), turn));
     }
 
-    /** Gives every member that was loaded its session, and a group that is over the limit a reason to shrink. */
+    /** Starts the session of every loaded member, and makes a group that exceeds the size limit shrink. */
     public void loaded(ClassicGroup group, Turn<GroupEvent> turn) {
         sessions.loaded(group, turn);
         joins.loaded(group, turn);

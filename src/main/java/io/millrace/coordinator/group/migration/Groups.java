@@ -23,10 +23,10 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Every group of one shard, with its offsets: the durable state, changed by {@link #apply} only. Owned by the worker of its
- * shard.
+ * All groups of one shard and their offsets. This is the durable state, changed only through {@link #apply}. Owned by
+ * the worker of its shard.
  *
- * <p>A group is there as soon as somebody has joined it or committed an offset for it.
+ * <p>A group is created by its first join or offset commit.
  */
 public final class Groups implements GroupLookup {
     private final Map<String, Group> byId = new LinkedHashMap<>();
@@ -102,7 +102,7 @@ public final class Groups implements GroupLookup {
         return group;
     }
 
-    /** A classic group of the same name only kept offsets: they are not in it, so it can be replaced. */
+    /** A classic group with the same ID only had offsets. They are stored separately, so it can be replaced. */
     private ConsumerGroup consumerOrNew(String groupId) {
         touch(groupId);
         if (byId.get(groupId) instanceof ConsumerGroup group) {
@@ -118,22 +118,22 @@ public final class Groups implements GroupLookup {
         return Optional.ofNullable(byId.get(groupId));
     }
 
-    /** The group, if it is there and classic. */
+    /** Returns the group if it exists and is a classic group. */
     public Optional<ClassicGroup> classic(String groupId) {
         return byId.get(groupId) instanceof ClassicGroup group ? Optional.of(group) : Optional.empty();
     }
 
-    /** The group, if it is there and of the consumer protocol. */
+    /** Returns the group if it exists and is a consumer group. */
     public Optional<ConsumerGroup> consumer(String groupId) {
         return byId.get(groupId) instanceof ConsumerGroup group ? Optional.of(group) : Optional.empty();
     }
 
-    /** The group, if it is there and of the streams protocol. */
+    /** Returns the group if it exists and is a streams group. */
     public Optional<StreamsGroup> streams(String groupId) {
         return byId.get(groupId) instanceof StreamsGroup group ? Optional.of(group) : Optional.empty();
     }
 
-    /** Forgets a group whose first member was not let in; what it has of offsets stays as that of a group that nobody is in. */
+    /** Discards a group whose first member was rejected. Any offsets remain, as those of an empty group. */
     public void dropUnused(StreamsGroup group) {
         if (group.isUnwritten()) {
             byId.remove(group.groupId(), group);
@@ -143,7 +143,7 @@ public final class Groups implements GroupLookup {
         }
     }
 
-    /** The group of somebody who joins: as it is, or a new one without anything durable. */
+    /** Returns the group to join, creating it without durable state if necessary. */
     public StreamsGroup streamsToJoin(String groupId) {
         touch(groupId);
         return streams(groupId).orElseGet(() -> {
@@ -153,12 +153,12 @@ public final class Groups implements GroupLookup {
         });
     }
 
-    /** The group, if it is there and shares its records. */
+    /** Returns the group if it exists and is a share group. */
     public Optional<ShareGroup> share(String groupId) {
         return byId.get(groupId) instanceof ShareGroup group ? Optional.of(group) : Optional.empty();
     }
 
-    /** The group of somebody who joins: as it is, or a new one without anything durable. */
+    /** Returns the group to join, creating it without durable state if necessary. */
     public ShareGroup shareToJoin(String groupId) {
         touch(groupId);
         return share(groupId).orElseGet(() -> {
@@ -168,12 +168,12 @@ public final class Groups implements GroupLookup {
         });
     }
 
-    /** The group of somebody who joins: as it is, or a new one without anything durable. */
+    /** Returns the group to join, creating it without durable state if necessary. */
     public ConsumerGroup consumerToJoin(String groupId) {
         return consumerOrNew(groupId);
     }
 
-    /** The group of somebody who joins: as it is, or a new one without anything durable. */
+    /** Returns the group to join, creating it without durable state if necessary. */
     ClassicGroup classicToJoin(String groupId) {
         return classicOrNew(groupId);
     }

@@ -21,8 +21,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Makes a consumer group a classic group again when only members of the classic protocol are left: they keep what they own
- * until they have joined again, which they are told to. Stateless but for the groups it is given.
+ * Converts a consumer group back to a classic group when only classic members remain. They are asked to rejoin and keep
+ * their partitions until they do. Has no state of its own.
  */
 public final class OnlineDowngrade implements Downgrade {
     private final GroupSettings settings;

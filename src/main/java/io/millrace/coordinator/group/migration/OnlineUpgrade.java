@@ -25,8 +25,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Makes a running classic group a consumer group when the first member of that protocol comes: the others keep what they
- * own, and go on with the classic protocol until they are restarted. Stateless but for the groups it is given.
+ * Converts a live classic group to a consumer group when the first consumer protocol member joins. The other members
+ * keep their partitions and use the classic protocol until they are restarted. Has no state of its own.
  */
 public final class OnlineUpgrade {
     private final GroupSettings.Consumer settings;
@@ -39,7 +39,7 @@ public final class OnlineUpgrade {
         this.names = names;
     }
 
-    /** Emits the group in its new form; or says why it cannot be one, and emits nothing. */
+    /** Emits the converted group, or returns an error and emits nothing. */
     Optional<Refusal> upgrade(ClassicGroup group, Turn<GroupEvent> turn) {
         List<ConsumerMember> members = new ArrayList<>();
         PartitionSet taken = PartitionSet.EMPTY;
@@ -90,7 +90,7 @@ public final class OnlineUpgrade {
                     group,
                     "uses an assignor that adds user data to its assignments. Switch to another assignor first"));
         }
-        // The members' own assignor may have given a partition twice: then the first keeps it.
+        // The client-side assignor may have assigned a partition twice. The first member keeps it.
         PartitionSet own = names.byId(assignment.get().partitions()).minus(taken);
         MemberProgress progress = new MemberProgress(
                 group.generationId(),
@@ -138,7 +138,7 @@ public final class OnlineUpgrade {
         turn.emit(new ConsumerGroupEvent.TargetEpoch(groupId, group.generationId(), turn.nowMs()));
     }
 
-    /** What a member of a classic group has said before the group became a consumer group. */
+    /** Converts the metadata of a classic member for the consumer group. */
     private static ConsumerMemberSpec spec(ClassicMember member, ConsumerProtocol.Subscription subscription) {
         return new ConsumerMemberSpec(
                 member.instanceId(),

@@ -11,11 +11,11 @@ import io.millrace.coordinator.group.streams.StreamsGroup;
 import java.util.Optional;
 
 /**
- * A group that nobody is in takes the protocol of whoever joins it; a classic one that is in use may become a consumer
- * group. Offsets stay. Stateless but for the groups it is given.
+ * Converts a group between protocols, keeping its offsets. An empty group adopts the protocol of the first member to
+ * join, and a live classic group may be upgraded to a consumer group. Has no state of its own.
  */
 public final class ProtocolConversion {
-    /** How instances of Kafka Streams name what hands out their tasks. */
+    /** The name of the client-side assignor of Kafka Streams. */
     private static final String CLASSIC_ASSIGNOR = "stream";
 
     private final Groups groups;
@@ -26,7 +26,7 @@ public final class ProtocolConversion {
         this.upgrade = upgrade;
     }
 
-    /** Makes way for a group of the consumer protocol, or says why not. */
+    /** Prepares the group for use as a consumer group, or returns an error. */
     public Optional<Refusal> toConsumer(String groupId, Turn<GroupEvent> turn) {
         Optional<ClassicGroup> group = groups.classic(groupId);
         if (group.map(Group::isAbandoned).orElse(true)) {
@@ -36,7 +36,7 @@ public final class ProtocolConversion {
         return upgrade.upgrade(group.get(), turn);
     }
 
-    /** Makes way for a streams group in the place of a classic one that nobody is in, or says why not. */
+    /** Prepares to replace an empty classic group with a streams group, or returns an error. */
     public Optional<Refusal> toStreams(String groupId, Turn<GroupEvent> turn) {
         Optional<Group> group = groups.byId(groupId).filter(known -> !(known instanceof StreamsGroup));
         if (group.isPresent()
@@ -47,7 +47,10 @@ public final class ProtocolConversion {
         return Optional.empty();
     }
 
-    /** Classic instances do not say when they leave: whoever has just stopped them is told how long to wait. */
+    /**
+     * Classic Streams instances do not send LeaveGroup, so the error tells the user how long to wait after stopping
+     * them.
+     */
     private static Refusal inTheWay(Group group) {
         Refusal otherType = StreamsGroup.otherType(group);
         return group instanceof ClassicGroup classic && isApplication(classic)
@@ -65,7 +68,7 @@ public final class ProtocolConversion {
                 .anyMatch(protocol -> protocol.name().equals(CLASSIC_ASSIGNOR));
     }
 
-    /** Makes way for a classic group in the place of one that nobody is in; whoever says that it is a member of it is not. */
+    /** Prepares to replace an empty group with a classic group. Rejects a join that claims an existing member ID. */
     Optional<Refusal> toClassic(JoinGroup join, Turn<GroupEvent> turn) {
         Optional<? extends Group> abandoned =
                 groups.consumer(join.groupId()).<Group>map(group -> group).or(() -> groups.streams(join.groupId()));

@@ -1,8 +1,8 @@
 /**
- * All groups of a shard, and their change from one protocol to the other while members are in them. May use common,
- * coordinator, coordinator.group.assignor, coordinator.group.classic, coordinator.group.command,
- * coordinator.group.consumer, coordinator.group.event, coordinator.group.offset, coordinator.group.share,
- * coordinator.group.shared and coordinator.group.streams.
+ * The groups of a shard, and online migration between group protocols. May use common, coordinator,
+ * coordinator.group.assignor, coordinator.group.classic, coordinator.group.command, coordinator.group.consumer,
+ * coordinator.group.event, coordinator.group.offset, coordinator.group.share, coordinator.group.shared and
+ * coordinator.group.streams.
  */
 @NullMarked
 package io.millrace.coordinator.group.migration;

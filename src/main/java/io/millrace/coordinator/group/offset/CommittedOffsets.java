@@ -17,11 +17,10 @@ import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 
 /**
- * The positions that groups have committed, and those that wait for the end of a transaction. Owned by the worker of its
- * shard.
+ * The committed offsets of groups, and the offsets pending in open transactions. Owned by the worker of its shard.
  *
- * <p>A pending position is not seen by anybody until its transaction commits; then it counts unless a later commit was
- * applied meanwhile, for a position must not move back to an older decision.
+ * <p>A pending offset is invisible until its transaction commits. It then takes effect unless a later commit has been
+ * applied meanwhile, because an older commit must never overwrite a newer one.
  */
 public final class CommittedOffsets {
     private final Map<String, OffsetTable> committed = new HashMap<>();
@@ -60,7 +59,7 @@ public final class CommittedOffsets {
         pending.forget(new Place(groupId, partition));
     }
 
-    /** Keeps an offset until the producer's transaction ends. */
+    /** Stores an offset as pending until the producer's transaction ends. */
     public void putPending(
             long producerId, short producerEpoch, String groupId, TopicPartition partition, CommittedOffset offset) {
         pending.put(producerId, producerEpoch, new Place(groupId, partition), offset);
@@ -79,12 +78,12 @@ public final class CommittedOffsets {
                 (place, offset) -> store(place.groupId(), place.partition(), offset));
     }
 
-    /** Epoch in which a producer has a transaction with positions open; empty when it has none. */
+    /** Returns the epoch of the producer's open transaction with offsets, or empty if there is none. */
     public OptionalInt pendingEpoch(long producerId) {
         return pending.epoch(producerId);
     }
 
-    /** Epoch of the coordinator that ended a producer's last transaction, or -1. */
+    /** Returns the epoch of the coordinator that ended the producer's last transaction, or -1. */
     int coordinatorEpoch(long producerId) {
         return pending.coordinatorEpoch(producerId);
     }
@@ -94,7 +93,7 @@ public final class CommittedOffsets {
         return table == null ? Optional.empty() : table.find(partition);
     }
 
-    /** Every committed offset of a group; a copy. */
+    /** Returns a copy of all committed offsets of a group. */
     public Map<TopicPartition, CommittedOffset> ofGroup(String groupId) {
         Map<TopicPartition, CommittedOffset> copy = new LinkedHashMap<>();
         forEach(groupId, topic -> true, copy::put);
@@ -109,7 +108,7 @@ public final class CommittedOffsets {
         }
     }
 
-    /** Partitions for which a group has an offset, or will have one if a transaction commits; a copy. */
+    /** Returns a copy of the partitions for which a group has a committed or pending offset. */
     public Set<TopicPartition> partitionsOf(String groupId) {
         return partitionsOf(groupId, topic -> true);
     }
@@ -123,7 +122,7 @@ public final class CommittedOffsets {
         return partitions;
     }
 
-    /** The number of committed offsets of a group. */
+    /** Returns the number of committed offsets of a group. */
     int count(String groupId) {
         OffsetTable table = committed.get(groupId);
         return table == null ? 0 : table.size();
@@ -153,13 +152,13 @@ public final class CommittedOffsets {
         return table == null ? OffsetTable.ROW_ESTIMATE_BYTES + extraBytes : table.growth(partition, extraBytes);
     }
 
-    /** The estimated heap that the committed offsets of a group hold. */
+    /** Returns the estimated heap size of a group's committed offsets. */
     long heapBytes(String groupId) {
         OffsetTable table = committed.get(groupId);
         return table == null ? 0 : table.heapBytes();
     }
 
-    /** The estimated heap that all offsets of the shard hold. */
+    /** Returns the estimated heap size of all offsets in the shard. */
     public long heapBytes() {
         return tableBytes + (long) committed.size() * HeapSizes.MAP_ENTRY + topics.heapBytes() + pending.heapBytes();
     }

@@ -33,7 +33,7 @@ public final class DeletedPartitions {
     private final GroupLookup groups;
     private final CommittedOffsets offsets;
 
-    /** Bounded by the topic deletions whose callers wait. */
+    /** Bounded by the number of topic deletions in flight. */
     private final Deque<Deletion> deletions = new ArrayDeque<>();
 
     private static final class Deletion {

@@ -10,8 +10,8 @@ import io.millrace.coordinator.group.shared.GroupSizes;
 import java.util.Optional;
 
 /**
- * Which offsets of one commit fit in the heap. Partitions that have a committed offset are decided separately from new ones, so that
- * a group at the limit keeps committing what it has. Confined to one decision.
+ * Decides which offsets of one commit fit in the heap. Partitions that already have a committed offset are admitted
+ * separately from new ones, so that a group at the limit can keep committing them. Confined to one decision.
  */
 final class OffsetAdmission {
 

@@ -25,7 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What becomes of commands about committed offsets, for groups of every protocol. Stateless but for what it is given. */
+/** Handles offset commands for groups of every protocol. Has no state of its own. */
 public final class OffsetDecisions {
     private final GroupSettings.Offsets settings;
     private final GroupLookup groups;
@@ -67,7 +67,7 @@ public final class OffsetDecisions {
         turn.answer(replyTo, new OffsetCommit.Reply(stored));
     }
 
-    /** Without a group anybody may store offsets who does not claim to be a member of it. */
+    /** If the group does not exist, any client that does not claim membership may commit offsets. */
     private static Optional<Refusal> admitWithoutGroup(OffsetCommit commit) {
         if (commit.generationId() < 0) {
             return Optional.empty();
@@ -77,7 +77,10 @@ public final class OffsetDecisions {
                 reason, "Group '" + commit.groupId() + "' does not exist. The member must rejoin the group."));
     }
 
-    /** Its topic may have been deleted on the way here; a position of a newer one of that name must not be lost by it. */
+    /**
+     * The topic may have been deleted while the commit was in flight. It must not overwrite an offset of a recreated
+     * topic.
+     */
     private Optional<Refusal> admitTopic(OffsetCommit.Position position) {
         boolean there = position.topicId().equals(TopicId.ZERO)
                 || topics.byId(position.topicId()).isPresent();

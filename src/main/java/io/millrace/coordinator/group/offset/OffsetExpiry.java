@@ -17,15 +17,15 @@ import java.util.NavigableSet;
 import java.util.TreeSet;
 
 /**
- * Deletes offsets that were unused for {@code offsets.retention.minutes} (KIP-211), and groups that have neither members nor
- * offsets any more. Owned by its coordinator.
+ * Deletes offsets that have been unused for {@code offsets.retention.minutes} (KIP-211), and groups that have neither
+ * members nor offsets. Owned by its coordinator.
  *
- * <p>A check examines the groups that are in use, have changed, or have an offset that is due. An abandoned group is not examined
- * again until its first offset expires. Checks run in slices, so that requests are served in between.
+ * <p>A check examines the groups that are in use, have changed, or have an offset that is due. An abandoned group is
+ * not examined again until its first offset expires. Checks run in slices, so that requests are served in between.
  */
 public final class OffsetExpiry {
 
-    /** Events in one slice; what is left follows at once, in a turn of its own. */
+    /** The maximum number of events per slice. The rest follow immediately in the next iteration. */
     public static final int SLICE_EVENTS = 1_000;
 
     /** A slice also ends after it has examined this many offsets and groups. */
@@ -54,7 +54,7 @@ public final class OffsetExpiry {
         this.offsets = offsets;
     }
 
-    /** Has a group examined by the next check. */
+    /** Schedules a group for the next check. */
     public void changed(Group group) {
         // A check in progress must end even if groups keep changing.
         long atMs = checkBeganMs == NEVER ? CHANGED : checkBeganMs + 1;
@@ -121,8 +121,7 @@ public final class OffsetExpiry {
         if (expired.size() > budget) {
             return budget;
         }
-        // What a group in use subscribes to can change without an event, when a regular expression matches other
-        // topics.
+        // An active group's subscription can change without an event, when a regular expression matches other topics.
         reschedule(groupId, group.isAbandoned() ? nextMs[0] : checkBeganMs + 1);
         if (offsets.count(groupId) > 0 || offsets.hasPending(groupId) || !group.isAbandoned()) {
             return expired.size();

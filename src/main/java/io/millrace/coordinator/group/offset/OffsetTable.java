@@ -27,8 +27,8 @@ final class OffsetTable {
     private static final int EXTRA_BYTES = 24;
     private static final int MAX_ROWS_WITHOUT_INDEX = 64;
 
-    // The columns of a row in numbers. The first has the partition in its high half and the leader epoch in its low
-    // half.
+    // The columns of a row in {@code numbers}. The first holds the partition in its high half and the leader epoch in
+    // its low half.
     private static final int PARTITION_AND_EPOCH = 0;
     private static final int OFFSET = 1;
     private static final int COMMIT_TIME = 2;
@@ -50,7 +50,10 @@ final class OffsetTable {
     private int size;
     private long extraBytes;
 
-    /** The rows whose topic is not that of the row before. At least the number of topics, and normally equal to it. */
+    /**
+     * The number of rows whose topic differs from the previous row's. At least the number of topics, and normally equal
+     * to it.
+     */
     private int topicRuns;
 
     /** The fields that most commits leave empty. */
@@ -137,7 +140,7 @@ final class OffsetTable {
         return row < 0 ? Optional.empty() : Optional.of(offsetAt(row));
     }
 
-    /** The bytes by which the table grows if a partition gets an offset with this much extra. */
+    /** Returns the bytes by which the table grows if a partition gets an offset with this many extra bytes. */
     long growth(TopicPartition partition, long newExtraBytes) {
         int row = rowOf(partition);
         if (row < 0) {

@@ -18,11 +18,12 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
- * Offsets committed in transactions: the first commit of a transaction waits until its coordinator knows that the shard's
- * partition is part of it, and the end of the transaction lets all of its offsets count or none.
+ * Handles transactional offset commits. The first commit of a transaction waits until the transaction coordinator
+ * confirms that the shard's partition is part of it. When the transaction ends, its offsets are committed or discarded
+ * atomically.
  *
- * <p>Owned by its coordinator. Who waits is soft state, bounded by the requests in flight. Invariant: an answer counts only
- * when no end of a transaction of the producer has come since the question.
+ * <p>Owned by its coordinator. Waiting commits are soft state, bounded by the requests in flight. Invariant: a
+ * verification result is valid only if none of the producer's transactions has ended since it was requested.
  */
 public final class OffsetTransactions {
     private final OffsetDecisions decisions;
@@ -34,7 +35,7 @@ public final class OffsetTransactions {
 
     private record Waiting(OffsetCommit commit, ReplyToken<OffsetCommit.Reply> replyTo) {}
 
-    /** Commits that wait for one producer's transaction. */
+    /** The commits that wait for verification of one producer's transaction. */
     private static final class Queue {
         private final OffsetTransaction transaction;
         private final List<Waiting> commits = new ArrayList<>(1);
@@ -103,7 +104,7 @@ public final class OffsetTransactions {
         }
     }
 
-    /** The log would refuse it, and with it all that is decided in the same turn. */
+    /** The log would reject the append, failing every other decision in the same iteration too. */
     private Optional<Refusal> otherEpochOpen(Producer producer) {
         OptionalInt pending = pendingEpoch(producer.id());
         return pending.isEmpty() || pending.getAsInt() == producer.epoch()
@@ -114,7 +115,7 @@ public final class OffsetTransactions {
                                 + " while its transaction with epoch " + pending.getAsInt() + " is open."));
     }
 
-    /** Ends a transaction, once: where nothing of it is pending the end has come before, or there never was anything. */
+    /** Ends a transaction idempotently. If nothing is pending, it has already ended or had no offsets here. */
     public void end(EndOffsets end, ReplyToken<EndOffsets.Reply> replyTo, Turn<GroupEvent> turn) {
         waiting.forEach((producer, queue) -> queue.outdated |= producer.id() == end.producerId());
         OptionalInt pending = pendingEpoch(end.producerId());

@@ -17,15 +17,17 @@ import java.util.function.BiConsumer;
 /** Offsets committed in transactions that have not ended. Owned by the worker of its shard. */
 final class PendingOffsets {
 
-    /** One pending offset without its strings. */
+    /** The size of one pending offset, without its strings. */
     private static final int OFFSET_BYTES = 380;
 
-    /** An open transaction, or a group that has pending offsets. */
+    /** The size of an open transaction, or of a group that has pending offsets. */
     private static final int HOLDER_BYTES = 240;
 
     private static final int ENDED_BYTES = 88;
 
-    /** Producers whose coordinator's epoch is remembered after their last transaction; the oldest is forgotten first. */
+    /**
+     * How many producers' coordinator epochs are retained after their last transaction. The oldest is evicted first.
+     */
     private static final int MAX_ENDED = 10_000;
 
     private final Map<Long, Open> byProducer = new HashMap<>();
@@ -36,10 +38,10 @@ final class PendingOffsets {
     private final Map<Long, Integer> coordinatorEpochs = new LinkedHashMap<>();
     private long offsetBytes;
 
-    /** Where an offset belongs. */
+    /** The group and partition of an offset. */
     record Place(String groupId, TopicPartition partition) {}
 
-    /** One open transaction; it is open until its end, even when no offset of it is left. */
+    /** An open transaction. It stays open until it ends, even if none of its offsets remain. */
     private record Open(short producerEpoch, Map<Place, Pending> offsets) {}
 
     private static final class Pending {
@@ -76,7 +78,7 @@ final class PendingOffsets {
         offsetBytes += heapBytes(place, offset.metadata());
     }
 
-    /** Records that a plain commit came after everything that is pending for a partition. */
+    /** Records that a non-transactional commit supersedes all pending offsets of a partition. */
     void supersede(String groupId, TopicPartition partition) {
         listed(groupId, partition).forEach(pending -> pending.superseded = true);
     }
@@ -89,7 +91,7 @@ final class PendingOffsets {
      */
     Set<String> end(
             long producerId, int coordinatorEpoch, boolean commit, BiConsumer<Place, CommittedOffset> committed) {
-        coordinatorEpochs.remove(producerId); // So that it is the newest entry.
+        coordinatorEpochs.remove(producerId); // Reinsert it as the newest entry.
         coordinatorEpochs.put(producerId, coordinatorEpoch);
         if (coordinatorEpochs.size() > MAX_ENDED) {
             coordinatorEpochs.remove(coordinatorEpochs.keySet().iterator().next());
@@ -111,7 +113,7 @@ final class PendingOffsets {
         return groupIds;
     }
 
-    /** Forgets what transactions hold for a place. */
+    /** Removes all pending offsets for a group and partition. */
     void forget(Place place) {
         for (Pending pending : List.copyOf(listed(place.groupId(), place.partition()))) {
             pending.transaction.offsets().remove(place);
@@ -134,7 +136,7 @@ final class PendingOffsets {
         return byGroup.getOrDefault(groupId, Map.of()).getOrDefault(partition, List.of());
     }
 
-    /** What transactions hold for a partition, oldest first. */
+    /** Returns the pending offsets of a partition, oldest first. */
     List<CommittedOffset> of(String groupId, TopicPartition partition) {
         return listed(groupId, partition).stream()
                 .map(pending -> pending.offset)
@@ -145,13 +147,13 @@ final class PendingOffsets {
         return !listed(groupId, partition).isEmpty();
     }
 
-    /** Partitions of a group for which transactions hold offsets; a view. */
+    /** Returns a view of a group's partitions that have pending offsets. */
     Set<TopicPartition> of(String groupId) {
         return Collections.unmodifiableSet(
                 byGroup.getOrDefault(groupId, Map.of()).keySet());
     }
 
-    /** The groups for which transactions hold offsets; a view. */
+    /** Returns a view of the groups that have pending offsets. */
     Set<String> groupIds() {
         return Collections.unmodifiableSet(byGroup.keySet());
     }
@@ -160,13 +162,13 @@ final class PendingOffsets {
         return byGroup.containsKey(groupId);
     }
 
-    /** Epoch in which a producer has a transaction open here; empty when it has none. */
+    /** Returns the epoch of the producer's open transaction in this shard, or empty if there is none. */
     OptionalInt epoch(long producerId) {
         Open open = byProducer.get(producerId);
         return open == null ? OptionalInt.empty() : OptionalInt.of(open.producerEpoch());
     }
 
-    /** Epoch of the coordinator that ended a producer's last transaction here, or -1. */
+    /** Returns the epoch of the coordinator that ended the producer's last transaction in this shard, or -1. */
     int coordinatorEpoch(long producerId) {
         return coordinatorEpochs.getOrDefault(producerId, -1);
     }

@@ -1,5 +1,5 @@
 /**
- * Committed offsets of groups of every protocol: commits, transactions, expiry. May use common, coordinator,
+ * Committed offsets for groups of every protocol: commits, transactions and expiry. May use common, coordinator,
  * coordinator.group.command, coordinator.group.event and coordinator.group.shared.
  */
 @NullMarked

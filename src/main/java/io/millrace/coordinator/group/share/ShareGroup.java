@@ -28,15 +28,15 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /**
- * A share group (KIP-932): members that get records one by one, so that partitions may be with several of them. It commits no offsets;
- * what it has settled is kept by {@code coordinator.share}. Owned by the worker of its shard; changed by {@link #apply} only, but for
- * what is marked as soft.
+ * A share group (KIP-932). Members acquire individual records, so several of them can consume the same partition. The
+ * group commits no offsets; {@code coordinator.share} stores its delivery state. Owned by the worker of its shard.
+ * Changed only through {@link #apply}, except for soft state.
  */
 public final class ShareGroup implements Group {
     private static final int TOPIC_BYTES = 140;
     private static final int PARTITION_BYTES = 20;
 
-    /** How long a group waits before it requests states again that were rejected. */
+    /** The backoff before a rejected share state initialization is retried. */
     private static final long STATES_RETRY_MS = 5_000;
 
     private final String groupId;
@@ -49,16 +49,16 @@ public final class ShareGroup implements Group {
     private int groupEpoch;
     private int targetEpoch;
     private long targetMadeMs;
-    /** When the group epoch moved last; soft. */
+    /** When the group epoch was last bumped. Soft state. */
     private long changedMs;
 
     private long metadataHash;
     private long initializedBytes;
 
-    /** Whether every subscribed partition was found to have a state since the last event; soft. */
+    /** Whether all subscribed partitions were found initialized since the last event. Soft state. */
     private boolean hasAllStates;
 
-    /** Why states were last rejected, and when; soft. */
+    /** The error and time of the last rejected initialization. Soft state. */
     private Optional<Refusal> statesRejected = Optional.empty();
 
     private long statesRejectedMs;
@@ -67,7 +67,10 @@ public final class ShareGroup implements Group {
         this.groupId = groupId;
     }
 
-    /** Why share consumers cannot use a group: it keeps its type as long as it is there, even if only offsets are left of it. */
+    /**
+     * Returns an error if the group has another type. A group keeps its type while it exists, even if only offsets
+     * remain.
+     */
     public static Optional<Refusal> otherType(Optional<Group> known) {
         return known.filter(group -> !(group instanceof ShareGroup))
                 .map(group ->
@@ -104,7 +107,7 @@ public final class ShareGroup implements Group {
         }
     }
 
-    /** A tombstone may be all that a compacted log has left, so it makes no member. */
+    /** Compaction may have left only the tombstone, so it must not create a member. */
     private void forget(ShareGroupEvent event) {
         if (event instanceof ShareGroupEvent.MemberForgotten member) {
             members.remove(member.memberId())
@@ -131,17 +134,17 @@ public final class ShareGroup implements Group {
         return Optional.ofNullable(members.get(memberId));
     }
 
-    /** Everybody; a view. */
+    /** Returns a view of all members. */
     public Collection<ShareMember> members() {
         return members.values();
     }
 
-    /** Topics of which a state is kept, by id; a view. */
+    /** Returns a view of the topics that have share state, by ID. */
     public Map<TopicId, SharedTopic> initialized() {
         return Collections.unmodifiableMap(initialized);
     }
 
-    /** Topics whose partitions are about to get a state; soft, and to be changed. */
+    /** Returns the mutable set of topics whose partitions are being initialized. Soft state. */
     public Set<TopicId> initializing() {
         return initializing;
     }
@@ -150,7 +153,7 @@ public final class ShareGroup implements Group {
         return subscriptions;
     }
 
-    /** Whether partitions may lack a state that can be requested now. A change of topics causes an event, which resets this. */
+    /** Returns whether there may be partitions to initialize now. A topic change causes an event, which resets this. */
     public boolean mayNeedStates(long nowMs) {
         return !hasAllStates && statesRejected(nowMs).isEmpty();
     }
@@ -164,17 +167,20 @@ public final class ShareGroup implements Group {
         statesRejectedMs = nowMs;
     }
 
-    /** The error with which states were rejected a short time ago. */
+    /** Returns the error of a recently rejected initialization. */
     public Optional<Refusal> statesRejected(long nowMs) {
         return Math.abs(nowMs - statesRejectedMs) < STATES_RETRY_MS ? statesRejected : Optional.empty();
     }
 
-    /** The group epoch moves now. */
+    /** Records the time of a group epoch bump. */
     public void changed(long nowMs) {
         changedMs = nowMs;
     }
 
-    /** Whether the next target should wait for partitions that get a state just now. The first one of all does not: members need an epoch. */
+    /**
+     * Returns whether the next target assignment should wait for partitions that are being initialized. The first one
+     * never waits, because members need an epoch.
+     */
     public boolean awaitsStates(long nowMs, int patienceMs) {
         return targetEpoch > 0 && !initializing.isEmpty() && nowMs - changedMs < patienceMs;
     }
@@ -191,7 +197,7 @@ public final class ShareGroup implements Group {
         return groupEpoch;
     }
 
-    /** The epoch of the next change; the first of a group is 2, as in Kafka. */
+    /** Returns the next group epoch. The first one is 2, as in Kafka. */
     public int nextEpoch() {
         return Math.max(1, groupEpoch) + 1;
     }
@@ -204,7 +210,7 @@ public final class ShareGroup implements Group {
         return metadataHash;
     }
 
-    /** Whether something has changed since the latest target, and that one is as old as a target is to become. */
+    /** Returns whether the target assignment is outdated and the assignment interval has elapsed. */
     public boolean isTargetDue(long nowMs, int intervalMs) {
         return groupEpoch > targetEpoch && (nowMs < targetMadeMs || nowMs - targetMadeMs >= intervalMs);
     }
@@ -280,7 +286,7 @@ public final class ShareGroup implements Group {
         return !members.isEmpty();
     }
 
-    /** Its positions are kept elsewhere, so it stays until somebody deletes it. */
+    /** Its offsets are stored in the share state, so the group remains until it is explicitly deleted. */
     @Override
     public boolean isAbandoned() {
         return members.isEmpty() && initialized.isEmpty();

@@ -9,10 +9,10 @@ import java.util.Optional;
 /**
  * A member of a share group. Immutable.
  *
- * @param epoch of the assignment that it was told last
- * @param previousEpoch the one before, which it may say once more when it missed an answer
- * @param assigned partitions that it was told
- * @param target partitions that it is to have
+ * @param epoch the epoch of the last assignment sent to it
+ * @param previousEpoch the previous epoch, which it may still send if a response was lost
+ * @param assigned its current assignment
+ * @param target its target assignment
  */
 public record ShareMember(
         String memberId,
@@ -21,7 +21,7 @@ public record ShareMember(
         int previousEpoch,
         PartitionSet assigned,
         PartitionSet target) {
-    /** Somebody of whom only a part was read so far, in a log that was compacted. */
+    /** Creates a placeholder for a member that has been only partly replayed from a compacted log. */
     public static ShareMember unknown(String memberId) {
         return new ShareMember(memberId, ShareMemberSpec.UNKNOWN, 0, 0, PartitionSet.EMPTY, PartitionSet.EMPTY);
     }

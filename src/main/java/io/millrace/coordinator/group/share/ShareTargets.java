@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Makes the target of a share group, of partitions that have a state. Stateless. */
+/** Computes a share group's target assignment over its initialized partitions. Stateless. */
 public final class ShareTargets {
     public static final String ASSIGNOR_NAME = SimpleAssignor.NAME;
 
@@ -27,7 +27,7 @@ public final class ShareTargets {
         this.catalog = catalog;
     }
 
-    /** Makes a target for the group's epoch and stores what is different in it. */
+    /** Computes the target assignment for the group epoch and persists the changes. */
     public void make(ShareGroup group, Turn<GroupEvent> turn) {
         Map<TopicId, Set<Integer>> partitions = new LinkedHashMap<>();
         List<Assignee> assignees = new ArrayList<>(group.members().size());
@@ -52,7 +52,7 @@ public final class ShareTargets {
                 turn.emit(new ShareGroupEvent.TargetAssigned(group.groupId(), assignee.memberId(), target));
             }
         }
-        // Nobody waits for the one that gives something because of one that gives nothing.
+        // An empty assignment must not delay the next one by the assignment interval.
         long madeMs = partitions.isEmpty() ? 0 : turn.nowMs();
         turn.emit(new ShareGroupEvent.TargetEpoch(group.groupId(), group.groupEpoch(), madeMs));
     }

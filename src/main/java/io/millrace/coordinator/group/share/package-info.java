@@ -1,6 +1,7 @@
 /**
- * Share groups (KIP-932): members, and the partitions that they read together. May use common, coordinator,
- * coordinator.group.assignor, coordinator.group.command, coordinator.group.event and coordinator.group.shared.
+ * Share groups (KIP-932): their members and the partitions that they consume cooperatively. May use common,
+ * coordinator, coordinator.group.assignor, coordinator.group.command, coordinator.group.event and
+ * coordinator.group.shared.
  */
 @NullMarked
 package io.millrace.coordinator.group.share;

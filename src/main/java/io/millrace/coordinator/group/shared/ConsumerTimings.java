@@ -1,25 +1,25 @@
 package io.millrace.coordinator.group.shared;
 
 /**
- * How often the members of a group of the consumer protocol heartbeat, how long they may be silent, and how often they are
- * given partitions anew: a group may have its own (KIP-848). Asked at each heartbeat, so that a change is in force with the next one.
+ * The heartbeat interval, session timeout and assignment interval of consumer groups, which each group can override
+ * (KIP-848). Read on every heartbeat, so a change applies from the next one.
  */
 public interface ConsumerTimings {
-    /** {@code consumer.session.timeout.ms} of the group, or the broker's. */
+    /** Returns the group's {@code consumer.session.timeout.ms}, or the broker default. */
     int sessionTimeoutMs(String groupId);
 
-    /** {@code consumer.heartbeat.interval.ms} of the group, or the broker's. */
+    /** Returns the group's {@code consumer.heartbeat.interval.ms}, or the broker default. */
     int heartbeatIntervalMs(String groupId);
 
-    /** {@code consumer.assignment.interval.ms} of the group, or the broker's. */
+    /** Returns the group's {@code consumer.assignment.interval.ms}, or the broker default. */
     int assignmentIntervalMs(String groupId);
 
-    /** The same for every group, and a new assignment whenever one is due. */
+    /** Returns fixed timings for all groups, with no minimum interval between assignments. */
     static ConsumerTimings same(int sessionTimeoutMs, int heartbeatIntervalMs) {
         return same(sessionTimeoutMs, heartbeatIntervalMs, 0);
     }
 
-    /** The same for every group. */
+    /** Returns fixed timings for all groups. */
     static ConsumerTimings same(int sessionTimeoutMs, int heartbeatIntervalMs, int assignmentIntervalMs) {
         return new ConsumerTimings() {
             @Override

@@ -8,55 +8,58 @@ import io.millrace.coordinator.group.event.GroupEvent;
 import java.util.List;
 import java.util.Optional;
 
-/** What offsets, listing and deletion need to know of a group, whatever protocol its members speak. */
+/** The protocol-independent view of a group, used for offsets, listing and deletion. */
 public interface Group {
     String groupId();
 
-    /** Such as {@code consumer}; empty for a group that only keeps offsets. */
+    /** Returns the protocol type, such as {@code consumer}. Empty for a group that only stores offsets. */
     String protocolType();
 
-    /** State as Kafka spells it. */
+    /** Returns Kafka's name for the group's state. */
     String stateLabel();
 
-    /** Type as Kafka spells it. */
+    /** Returns Kafka's name for the group's type. */
     String typeLabel();
 
-    /** Whether a member consumes the topic; also true when the members are consumers and nobody can tell of what. */
+    /**
+     * Returns whether a member subscribes to the topic. Also true if the members are consumers whose subscriptions are
+     * unknown.
+     */
     boolean isSubscribedTo(String topic);
 
-    /** Refuses a commit of somebody who is not, or no longer, entitled to it. */
+    /** Rejects an offset commit from an unknown or fenced member. */
     Optional<Refusal> admitCommit(OffsetCommit commit);
 
-    /** Refuses one position of a commit that was admitted as a whole. */
+    /** Validates one partition of a commit that has passed {@link #admitCommit}. */
     Optional<Refusal> admitPosition(OffsetCommit commit, OffsetCommit.Position position);
 
-    /** Refuses a look at the offsets by somebody who says that it is a member and is not. */
+    /** Rejects an offset fetch from a client that wrongly claims membership. */
     Optional<Refusal> admitFetch(OffsetFetch fetch);
 
     Optional<Refusal> admitOffsetDelete();
 
     Optional<Refusal> admitDelete();
 
-    /** Since when a committed offset has been of no use, in wall-clock milliseconds; empty when it is in use. */
+    /** Returns the wall-clock time since which a committed offset has been unused, or empty if it is in use. */
     Optional<Long> unusedSinceMs(CommittedOffset committed);
 
-    /** Whether nobody is in it nor about to be, so that it may go with its last offset. */
+    /** Returns whether the group has no current or pending members, so that it can be deleted with its last offset. */
     boolean isAbandoned();
 
-    /** What makes it gone; its offsets go by events of their own. */
+    /** Returns the tombstone events that delete the group. Its offsets are deleted by separate events. */
     List<GroupEvent> forgetting();
 
     RebalanceLog history();
 
-    /** Whether it has members, or clients that are about to become members. */
+    /** Returns whether the group has current or pending members. */
     default boolean hasMembers() {
         return !isAbandoned();
     }
 
-    /** The estimated heap that it holds, without its offsets. Takes constant time. */
+    /** Returns the estimated heap size, without offsets, in constant time. */
     long heapBytes();
 
-    /** Drops most of what is kept only for diagnosis. Called when groups have reached their limit of heap. */
+    /** Drops most diagnostic state. Called when groups have reached their heap limit. */
     default void shed() {
         history().shed();
     }

@@ -3,10 +3,10 @@ package io.millrace.coordinator.group.shared;
 import java.util.Collection;
 import java.util.Optional;
 
-/** Finds the groups of one shard, whatever protocol their members speak. */
+/** Looks up the groups of one shard, regardless of protocol. */
 public interface GroupLookup {
     Optional<Group> byId(String groupId);
 
-    /** Every group; a view. */
+    /** Returns a view of all groups. */
     Collection<Group> all();
 }

@@ -4,11 +4,11 @@ import io.millrace.common.Refusal;
 import io.millrace.common.Refusal.Reason;
 import java.util.Optional;
 
-/** Refusals that groups of every protocol have in common. */
+/** Errors that are common to all group protocols. */
 public final class GroupRefusals {
     private GroupRefusals() {}
 
-    /** Somebody whom a group does not have. */
+    /** Returns the error for an unknown member. */
     public static Refusal stranger(String groupId, String memberId) {
         return new Refusal(
                 Reason.UNKNOWN_MEMBER_ID,
@@ -16,7 +16,7 @@ public final class GroupRefusals {
                         + ". It left, timed out or never joined.");
     }
 
-    /** A group without a name, refused. */
+    /** Rejects an empty group ID. */
     public static Optional<Refusal> ofEmptyId(String groupId) {
         return groupId.isEmpty()
                 ? Optional.of(new Refusal(Reason.INVALID_GROUP_ID, "GroupId can't be empty."))

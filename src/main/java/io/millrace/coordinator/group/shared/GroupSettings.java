@@ -1,8 +1,8 @@
 package io.millrace.coordinator.group.shared;
 
-/** Limits and timings of the group coordinator, under Kafka's names in Kafka's units. Immutable. */
+/** The limits and timeouts of the group coordinator, with Kafka's names and units. Immutable. */
 public record GroupSettings(Classic classic, Consumer consumer, Offsets offsets, Share share, Streams streams) {
-    /** Settings with the usual ones for share groups and streams groups. */
+    /** Creates settings with the defaults for share groups and streams groups. */
     public GroupSettings(Classic classic, Consumer consumer, Offsets offsets) {
         this(classic, consumer, offsets, Share.DEFAULTS, Streams.DEFAULTS);
     }
@@ -20,7 +20,7 @@ public record GroupSettings(Classic classic, Consumer consumer, Offsets offsets,
     }
 
     /**
-     * The consumer protocol (KIP-848), but for its {@link ConsumerTimings}.
+     * The consumer protocol (KIP-848), except for its {@link ConsumerTimings}.
      *
      * @param maxSize {@code group.consumer.max.size}
      * @param migration {@code group.consumer.migration.policy}
@@ -30,7 +30,7 @@ public record GroupSettings(Classic classic, Consumer consumer, Offsets offsets,
     }
 
     /**
-     * Share groups (KIP-932), but for their {@link ShareTimings}.
+     * Share groups (KIP-932), except for their {@link ShareTimings}.
      *
      * @param maxSize {@code group.share.max.size}
      */
@@ -39,7 +39,7 @@ public record GroupSettings(Classic classic, Consumer consumer, Offsets offsets,
     }
 
     /**
-     * Streams groups (KIP-1071), but for their {@link StreamsRules}.
+     * Streams groups (KIP-1071), except for their {@link StreamsRules}.
      *
      * @param maxSize {@code group.streams.max.size}
      */
@@ -58,7 +58,7 @@ public record GroupSettings(Classic classic, Consumer consumer, Offsets offsets,
         public static final Offsets DEFAULTS = new Offsets(4_096, 604_800_000L, 600_000L);
     }
 
-    /** What a Kafka broker has when nothing is configured. */
+    /** Kafka's defaults. */
     public static final GroupSettings DEFAULTS =
             new GroupSettings(Classic.DEFAULTS, Consumer.DEFAULTS, Offsets.DEFAULTS);
 }

@@ -11,19 +11,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Estimates of the heap that groups and their members hold; see {@link HeapSizes}. Stateless. */
+/** Estimates the heap size of groups and their members; see {@link HeapSizes}. Stateless. */
 public final class GroupSizes {
 
-    /** A group without members, with its entries in the schedules of expiry and monitoring, and its lag summary. */
+    /** A group without members, with its entries in the expiry and monitoring schedules and its lag summary. */
     private static final int GROUP = 1_170;
 
-    /** A topic in the lag summary of a group. It is counted at once, although the summary is made at the group's next check. */
+    /**
+     * A topic in a group's lag summary. Counted immediately, although the summary is built at the group's next check.
+     */
     public static final int TOPIC_IN_SUMMARY = 28;
 
     /** A member without strings and partitions, with its session timer. */
     private static final int MEMBER = 480;
 
-    /** A member ID that was handed out, with its session timer. */
+    /** A pending member ID, with its session timer. */
     private static final int PENDING_MEMBER = 200;
 
     private static final int SET = 80;
@@ -91,7 +93,7 @@ public final class GroupSizes {
         return bytes;
     }
 
-    /** Counted twice, because the group also holds a plan that is made from it. */
+    /** Counted twice, because the group also holds a plan derived from the topology. */
     public static long of(StreamsTopology topology) {
         long bytes = 0;
         for (StreamsTopology.Subtopology part : topology.subtopologies()) {

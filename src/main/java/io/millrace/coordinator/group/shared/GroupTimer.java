@@ -2,7 +2,7 @@ package io.millrace.coordinator.group.shared;
 
 import io.millrace.coordinator.TimerKey;
 
-/** What a group coordinator waits for. */
+/** The timers of a group coordinator. */
 public sealed interface GroupTimer extends TimerKey {
 
     /** A timer of one group. */
@@ -10,24 +10,24 @@ public sealed interface GroupTimer extends TimerKey {
 
         String groupId();
     }
-    /** A member, or somebody who was only given a member id, was not heard of for its session timeout. */
+    /** The session timeout of a member or a pending member ID. */
     record Session(String groupId, String memberId) implements OfGroup {}
 
-    /** Members had their time to join. */
+    /** The timeout of the join phase. */
     record JoinPhase(String groupId) implements OfGroup {}
 
-    /** Members had their time to ask for their assignment. */
+    /** The timeout of the sync phase. */
     record SyncPhase(String groupId) implements OfGroup {}
 
-    /** A member had its time to give up partitions that it was told to. */
+    /** The timeout for a member to revoke partitions. */
     record Revocation(String groupId, String memberId) implements OfGroup {}
 
-    /** A member of the classic protocol in a consumer group had its time to join again, or to ask for its assignment. */
+    /** The timeout for a classic member of a consumer group to rejoin or sync. */
     record Rejoin(String groupId, String memberId) implements OfGroup {}
 
-    /** Time to look for offsets that nobody wants any more. */
+    /** The periodic check for expired offsets. */
     record OffsetExpiry() implements GroupTimer {}
 
-    /** The next slice of offsets of deleted topics is to be deleted. */
+    /** Runs the next slice of deleting the offsets of deleted topics. */
     record DeletedTopics() implements GroupTimer {}
 }

@@ -3,7 +3,10 @@ package io.millrace.coordinator.group.shared;
 import java.util.UUID;
 import java.util.random.RandomGenerator;
 
-/** New member ids as Kafka makes them: who it is, a dash, and a random UUID. Owned by its coordinator, for its random source. */
+/**
+ * Generates member IDs in Kafka's format: a prefix that identifies the client, a dash, and a random UUID. Owned by its
+ * coordinator, because of its random source.
+ */
 public final class MemberIds {
     private static final long VERSION_4 = 0x4000L;
     private static final long VARIANT = 0x8000_0000_0000_0000L;

@@ -11,9 +11,9 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The members of a group by ID, in the order of joining, and the heap that they hold. Owned by its group.
+ * The members of a group by ID, in join order, with their heap size. Owned by its group.
  *
- * @param <M> an immutable member
+ * @param <M> the immutable member type
  */
 public final class MemberTable<M> {
 
@@ -54,7 +54,7 @@ public final class MemberTable<M> {
         return Optional.ofNullable(removed);
     }
 
-    /** A view. */
+    /** Returns a view of the members. */
     public Collection<M> values() {
         return Collections.unmodifiableCollection(byId.values());
     }

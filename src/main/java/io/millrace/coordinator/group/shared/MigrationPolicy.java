@@ -2,9 +2,12 @@ package io.millrace.coordinator.group.shared;
 
 import java.util.Locale;
 
-/** Whether a group may change its protocol while members are in it: {@code group.consumer.migration.policy}. */
+/**
+ * The values of {@code group.consumer.migration.policy}, which controls whether a non-empty group may change its
+ * protocol.
+ */
 public enum MigrationPolicy {
-    /** It may, both ways. */
+    /** Both upgrade and downgrade are allowed. */
     BIDIRECTIONAL(true, true),
 
     /** A classic group may become a consumer group. */
@@ -24,7 +27,7 @@ public enum MigrationPolicy {
         this.downgrades = downgrades;
     }
 
-    /** The policy that a configuration names. */
+    /** Parses a config value. */
     public static MigrationPolicy of(String name) {
         return valueOf(name.toUpperCase(Locale.ROOT));
     }

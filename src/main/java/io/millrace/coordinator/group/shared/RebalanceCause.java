@@ -1,9 +1,9 @@
 package io.millrace.coordinator.group.shared;
 
 /**
- * What makes a group rebalance, as a clause for people. Immutable.
+ * The reason for a rebalance, as a human-readable clause. Immutable.
  *
- * @param askedFor whether somebody wanted it: a member that joined, left or changed. Otherwise one was lost or too slow
+ * @param askedFor true if a member joined, left or changed; false if one was lost or too slow
  */
 public record RebalanceCause(String text, boolean askedFor) {
     public static RebalanceCause wish(String text) {

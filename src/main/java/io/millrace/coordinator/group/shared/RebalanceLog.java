@@ -11,14 +11,14 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The latest rebalances of one group with their reasons. Soft state, owned by its group; bounded in rebalances and in
- * reasons for each, so that neither an unstable nor a very large group makes it grow.
+ * The recent rebalances of one group and their reasons. Soft state, owned by its group. Both the number of rebalances
+ * and the reasons per rebalance are bounded, so its size is limited even for an unstable or very large group.
  */
 public final class RebalanceLog {
     static final int MAX_REBALANCES = 50;
     static final int MAX_REASONS = 20;
 
-    /** A reason can quote a client's ID and its own text, each of up to 32 KB. */
+    /** A reason can include a client ID and client-supplied text, each up to 32 KB. */
     private static final int MAX_REASON_CHARS = 400;
 
     /** Enough for the default alert about repeated rebalances. */
@@ -33,7 +33,7 @@ public final class RebalanceLog {
     private long count;
     private long heapBytes;
 
-    /** Takes over what happened to the group while it had another protocol. */
+    /** Inherits the group's history from before a protocol conversion. */
     public void continueFrom(RebalanceLog before) {
         finished.addAll(before.finished);
         reasons.addAll(before.reasons);
@@ -43,7 +43,7 @@ public final class RebalanceLog {
         heapBytes += before.heapBytes;
     }
 
-    /** Notes why a rebalance is needed; the first reason begins it. */
+    /** Records a reason for rebalancing. The first reason starts the rebalance. */
     public void note(RebalanceCause cause, long nowMs) {
         if (reasons.isEmpty()) {
             beganMs = nowMs;
@@ -60,7 +60,7 @@ public final class RebalanceLog {
         }
     }
 
-    /** Closes the rebalance that is under way, if there is one. */
+    /** Finishes the rebalance in progress, if any. */
     public void finish(int generationId, int memberCount, long nowMs) {
         if (reasons.isEmpty()) {
             return;
@@ -92,7 +92,7 @@ public final class RebalanceLog {
         }
     }
 
-    /** Whether a rebalance has begun and not finished. */
+    /** Returns whether a rebalance is in progress. */
     public boolean isRebalancing() {
         return !reasons.isEmpty();
     }
@@ -101,7 +101,7 @@ public final class RebalanceLog {
         return heapBytes;
     }
 
-    /** Finished rebalances, oldest first. */
+    /** Returns the finished rebalances, oldest first. */
     public RebalanceHistory.Reply history() {
         return new RebalanceHistory.Reply(List.copyOf(finished), count);
     }

@@ -1,17 +1,20 @@
 package io.millrace.coordinator.group.shared;
 
-/** Settings of share groups; each may have its own. Asked at each heartbeat, so that a change is in force with the next one. */
+/**
+ * The timings of share groups, which each group can override. Read on every heartbeat, so a change applies from the
+ * next one.
+ */
 public interface ShareTimings {
-    /** {@code share.session.timeout.ms} of the group, or the broker's. */
+    /** Returns the group's {@code share.session.timeout.ms}, or the broker default. */
     int sessionTimeoutMs(String groupId);
 
-    /** {@code share.heartbeat.interval.ms} of the group, or the broker's. */
+    /** Returns the group's {@code share.heartbeat.interval.ms}, or the broker default. */
     int heartbeatIntervalMs(String groupId);
 
-    /** {@code share.assignment.interval.ms} of the group, or the broker's. */
+    /** Returns the group's {@code share.assignment.interval.ms}, or the broker default. */
     int assignmentIntervalMs(String groupId);
 
-    /** The same for every group. */
+    /** Returns fixed timings for all groups. */
     static ShareTimings same(int sessionTimeoutMs, int heartbeatIntervalMs, int assignmentIntervalMs) {
         return new ShareTimings() {
             @Override

@@ -5,13 +5,15 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What holds for one streams group, under Kafka's names in Kafka's units. Immutable.
+ * The effective configs of one streams group, with Kafka's names and units. Immutable.
  *
  * @param standbyReplicas {@code streams.num.standby.replicas}
- * @param initialDelayMs {@code streams.initial.rebalance.delay.ms}, the longest that a new group waits for more members
- * @param initialQuietMs {@code streams.initial.rebalance.quiet.ms}: it waits no longer once nobody has come for so long
+ * @param initialDelayMs {@code streams.initial.rebalance.delay.ms}, the maximum time that a new group waits for more
+ *     members
+ * @param initialQuietMs {@code streams.initial.rebalance.quiet.ms}, the time without new members that ends the initial
+ *     delay
  * @param rejoinDelayMs {@code group.streams.rejoin.delay.ms}, how long the group waits for the next restarting member
- * @param rackTags {@code streams.rack.aware.assignment.tags}, over whose values copies are spread
+ * @param rackTags {@code streams.rack.aware.assignment.tags}, across whose values standby tasks are spread
  * @param taskOffsetIntervalMs {@code streams.task.offset.interval.ms}
  * @param acceptableRecoveryLag {@code streams.acceptable.recovery.lag}
  */
@@ -26,7 +28,7 @@ public record StreamsRules(
         List<String> rackTags,
         int taskOffsetIntervalMs,
         long acceptableRecoveryLag) {
-    /** What a group has when nothing is configured. */
+    /** The default configs. */
     public static final StreamsRules DEFAULTS =
             new StreamsRules(45_000, 5_000, 1_000, 0, 3_000, 300, 5_000, List.of(), 60_000, 10_000);
 
@@ -34,7 +36,7 @@ public record StreamsRules(
         rackTags = List.copyOf(rackTags);
     }
 
-    /** What tasks are handed out by, as Kafka notes it: another value means that they are handed out anew. */
+    /** Returns the assignment configs in the form that Kafka stores. A change triggers a new assignment. */
     public SortedMap<String, String> assignmentConfigs() {
         SortedMap<String, String> configs = new TreeMap<>();
         configs.put("num.standby.replicas", Integer.toString(standbyReplicas));

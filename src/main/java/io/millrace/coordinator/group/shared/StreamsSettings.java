@@ -1,6 +1,9 @@
 package io.millrace.coordinator.group.shared;
 
-/** Settings of streams groups; each may have its own. Asked at each heartbeat, so that a change is in force with the next one. */
+/**
+ * Looks up the configs of streams groups, which each group can override. Read on every heartbeat, so a change applies
+ * from the next one.
+ */
 @FunctionalInterface
 public interface StreamsSettings {
     StreamsRules of(String groupId);

@@ -29,7 +29,7 @@ public final class Subscriptions {
         }
     }
 
-    /** Takes names that were added before. */
+    /** Removes names, which must have been added before. */
     public void remove(Collection<String> names) {
         for (String name : names) {
             if (counts.computeIfPresent(name, (same, count) -> count == 1 ? null : count - 1) == null) {
@@ -43,7 +43,7 @@ public final class Subscriptions {
         return counts.containsKey(name);
     }
 
-    /** A view. */
+    /** Returns a view of the names. */
     public SortedSet<String> names() {
         return Collections.unmodifiableSortedSet(counts.navigableKeySet());
     }
@@ -58,7 +58,7 @@ public final class Subscriptions {
         return hash;
     }
 
-    /** The names themselves belong to the members. */
+    /** Excludes the strings, which are counted with the members. */
     public long heapBytes() {
         return heapBytes;
     }

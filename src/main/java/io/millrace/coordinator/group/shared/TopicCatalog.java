@@ -6,9 +6,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 
-/** The topics there are, as the assignors need them. Port; the implementation answers from an immutable snapshot of the metadata. */
+/** The topic metadata that assignors need. The implementation uses an immutable metadata snapshot. */
 public interface TopicCatalog {
-    /** A topic. */
     record Topic(TopicId id, String name, int partitionCount) {
         private long hash() {
             long bits = id.mostSignificantBits() * 31 + id.leastSignificantBits();
@@ -16,28 +15,34 @@ public interface TopicCatalog {
         }
     }
 
-    /** A number from 0 on that rises whenever a topic is created, deleted or gets more partitions. It may also rise otherwise. */
+    /**
+     * Returns a non-negative version that increases whenever a topic is created, deleted or expanded, and possibly at
+     * other times.
+     */
     long version();
 
     Optional<Topic> byName(String name);
 
     Optional<Topic> byId(TopicId id);
 
-    /** Racks of the nodes that have a replica of a partition; empty when they do not say. */
+    /** Returns the racks of the brokers that host a partition's replicas, or an empty set if they have none. */
     default Set<String> racksOf(TopicId id, int partition) {
         return Set.of();
     }
 
     /**
-     * Whether a position that was committed for {@code topicId} is one in the topic that has the name now. It is while the id is not
-     * known, or the name is nobody's.
+     * Returns whether an offset committed for {@code topicId} belongs to the topic that currently has this name. Also
+     * true if the ID is unknown or no topic has the name.
      */
     default boolean isStill(String name, TopicId topicId) {
         return topicId.equals(TopicId.ZERO)
                 || byName(name).map(topic -> topic.id().equals(topicId)).orElse(true);
     }
 
-    /** A number that changes when one of these topics comes, goes, is made anew or grows; 0 where none is there. */
+    /**
+     * Returns a hash that changes when one of these topics is created, deleted, recreated or expanded; 0 if none
+     * exists.
+     */
     default long hashOf(SortedSet<String> names) {
         long hash = 0;
         for (String name : names) {
@@ -46,6 +51,6 @@ public interface TopicCatalog {
         return hash;
     }
 
-    /** Every topic, for subscriptions by regular expression. */
+    /** Returns all topics, for regular expression subscriptions. */
     Collection<Topic> all();
 }

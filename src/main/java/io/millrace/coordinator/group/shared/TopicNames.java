@@ -5,7 +5,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Partitions by topic name, as classic clients know them, and by topic id; topics that do not exist fall away. Stateless. */
+/**
+ * Converts partitions between topic names, which classic clients use, and topic IDs. Unknown topics are dropped.
+ * Stateless.
+ */
 public final class TopicNames {
     private final TopicCatalog catalog;
 
