@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.PriorityQueue;
 import java.util.Set;
 
-/** Tells batches of aborted transactions, for who reads committed records; asked batch by batch in order. Confined to its user. */
+/**
+ * Identifies the batches of aborted transactions for a read_committed reader. Batches must be passed in offset order.
+ * Not thread-safe.
+ */
 public final class AbortedProducers {
     private final PriorityQueue<AbortedTransaction> aborted =
             new PriorityQueue<>(Comparator.comparingLong(AbortedTransaction::firstOffset));
@@ -17,9 +20,9 @@ public final class AbortedProducers {
         aborted.addAll(transactions);
     }
 
-    /** Whether nobody is to see the records of this batch: markers, and what was aborted. */
+    /** Returns whether the batch must be hidden from the reader because it is a marker or was aborted. */
     public boolean hides(RecordBatch batch) {
-        begin(batch); // Also at a marker, which may end a transaction from before the read.
+        begin(batch); // Also for a marker, which may end a transaction that started before the read.
         if (batch.isControl()) {
             producers.remove(batch.producerId());
             return true;
@@ -27,7 +30,7 @@ public final class AbortedProducers {
         return batch.isTransactional() && producers.contains(batch.producerId());
     }
 
-    /** Takes up the aborted transactions that have begun at the end of this batch. */
+    /** Activates the aborted transactions that start at or before the end of this batch. */
     private void begin(RecordBatch batch) {
         AbortedTransaction next = aborted.peek();
         while (next != null && next.firstOffset() <= batch.lastOffset()) {

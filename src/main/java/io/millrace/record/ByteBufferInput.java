@@ -3,7 +3,7 @@ package io.millrace.record;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 
-/** The rest of a buffer as a stream; moves the buffer's position. Confined to its user. */
+/** A stream over the remaining bytes of a buffer. Advances the buffer's position. Not thread-safe. */
 final class ByteBufferInput extends InputStream {
     private final ByteBuffer buffer;
 

@@ -11,8 +11,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * A codec for the records of a batch, with its number in the batch attributes. Immutable; the library behind a codec is
- * loaded at its first use.
+ * A record compression codec, with its ID in the batch attributes. Immutable. A codec's library is loaded on first use.
  */
 public enum Compression {
     NONE(0),
@@ -21,7 +20,7 @@ public enum Compression {
     LZ4(3),
     ZSTD(4);
 
-    /** Asks for the codec's own default level. */
+    /** Selects the codec's default level. */
     public static final int DEFAULT_LEVEL = Integer.MIN_VALUE;
 
     private static final List<Optional<Compression>> BY_ID =
@@ -37,12 +36,15 @@ public enum Compression {
         return id;
     }
 
-    /** Empty for a number that no codec has. */
+    /** Returns empty for an unknown ID. */
     public static Optional<Compression> ofId(int id) {
         return id >= 0 && id < BY_ID.size() ? BY_ID.get(id) : Optional.empty();
     }
 
-    /** The codec of a {@code compression.type}; empty for {@code producer}, which leaves batches as they come. */
+    /**
+     * Returns the codec for a {@code compression.type}, or empty for {@code producer}, which keeps the producer's
+     * codec.
+     */
     public static Optional<Compression> ofConfig(String compressionType) {
         if (compressionType.equals("producer")) {
             return Optional.empty();
@@ -53,7 +55,7 @@ public enum Compression {
         return Optional.of(valueOf(compressionType.toUpperCase(Locale.ROOT)));
     }
 
-    /** The records section of a batch as a stream of plain bytes, which holds one block in memory at a time. */
+    /** Returns a decompressing stream over the records of a batch. It holds one block in memory at a time. */
     InputStream decompress(ByteBuffer records) throws IOException {
         InputStream source = new ByteBufferInput(records);
         return switch (this) {
@@ -65,7 +67,7 @@ public enum Compression {
         };
     }
 
-    /** A stream that writes plain bytes compressed to {@code target}; closing it ends the codec's frame. */
+    /** Returns a stream that compresses into {@code target}. Closing it finishes the codec's frame. */
     OutputStream compress(OutputStream target, int level) throws IOException {
         return switch (this) {
             case NONE -> target;

@@ -5,15 +5,15 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The end of a transaction as it stands in the log. Immutable.
+ * A transaction marker as stored in the log. Immutable.
  *
- * <p>Key: version 2, type 2 (0 abort, 1 commit). Value: version 2, coordinator epoch 4.
+ * <p>Field sizes in bytes. Key: version 2, type 2 (0 abort, 1 commit). Value: version 2, coordinator epoch 4.
  */
 public record ControlRecord(Type type, int coordinatorEpoch) {
     private static final int KEY_BYTES = 4;
     private static final int VALUE_BYTES = 6;
 
-    /** How the transaction ended, with its number on disk. */
+    /** The transaction's outcome, with its ID on disk. */
     public enum Type {
         ABORT(0),
         COMMIT(1);
@@ -25,7 +25,7 @@ public record ControlRecord(Type type, int coordinatorEpoch) {
         }
     }
 
-    /** Empty for control records of other kinds and later forms, which carry no end of a transaction. */
+    /** Returns empty for control records of other types or later versions, which are not transaction markers. */
     public static Optional<ControlRecord> parse(@Nullable ByteBuffer key, @Nullable ByteBuffer value) {
         if (key == null || value == null || key.remaining() < KEY_BYTES || value.remaining() < VALUE_BYTES) {
             return Optional.empty();

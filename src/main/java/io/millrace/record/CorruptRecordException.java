@@ -1,6 +1,6 @@
 package io.millrace.record;
 
-/** The bytes of a batch are not what its header or format promises; the message says in what way. */
+/** Thrown when a batch does not match its header or the record format. The message gives the details. */
 public final class CorruptRecordException extends Exception {
     private static final long serialVersionUID = 1L;
 

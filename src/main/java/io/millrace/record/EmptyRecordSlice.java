@@ -3,7 +3,7 @@ package io.millrace.record;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 
-/** The slice of no bytes. Immutable. */
+/** The empty slice. Immutable. */
 final class EmptyRecordSlice implements RecordSlice {
     @Override
     public RecordSlice first(int bytes) {

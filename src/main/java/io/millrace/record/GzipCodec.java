@@ -7,7 +7,7 @@ import java.util.zip.Deflater;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
-/** RFC 1952, as the platform has it. Immutable. */
+/** Gzip (RFC 1952), using the JDK's implementation. Immutable. */
 final class GzipCodec {
     private static final int BUFFER_BYTES = 8 << 10;
 
@@ -21,7 +21,7 @@ final class GzipCodec {
         return new LeveledGzip(target, level == Compression.DEFAULT_LEVEL ? Deflater.DEFAULT_COMPRESSION : level);
     }
 
-    /** The platform's stream hides its level behind a protected field. */
+    /** The JDK stream exposes its compression level only through a protected field. */
     private static final class LeveledGzip extends GZIPOutputStream {
         LeveledGzip(OutputStream target, int level) throws IOException {
             super(target, BUFFER_BYTES);

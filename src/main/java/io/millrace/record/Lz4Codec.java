@@ -13,7 +13,7 @@ import net.jpountz.xxhash.XXHashFactory;
 
 /** The LZ4 frame format with independent blocks of 64 KB and no checksums of the content. Immutable. */
 final class Lz4Codec {
-    /** The level that Kafka gives to the fast compressor; every other one goes to the thorough one. */
+    /** The level that Kafka maps to the fast compressor. All other levels use the high-compression one. */
     private static final int FAST_LEVEL = 9;
 
     private static final int UNKNOWN_SIZE = -1;
@@ -28,7 +28,7 @@ final class Lz4Codec {
                 XXHashFactory.fastestInstance().hash32()));
     }
 
-    /** Sets the checksum of a frame's header anew; {@code flagsAt} is where its descriptor begins. */
+    /** Recomputes the checksum of a frame header. {@code flagsAt} is the position of the frame descriptor. */
     static void correctHeader(ByteBuffer frame, int flagsAt) {
         int descriptorBytes = (frame.get(flagsAt) & CONTENT_SIZE_FLAG) == 0 ? 2 : 2 + Long.BYTES;
         int hash = XXHashFactory.fastestInstance()
@@ -51,7 +51,10 @@ final class Lz4Codec {
                 LZ4FrameOutputStream.FLG.Bits.BLOCK_INDEPENDENCE);
     }
 
-    /** The library reports some bad frame headers as a bare {@link RuntimeException}; here they are bad input like others. */
+    /**
+     * The library throws a bare {@link RuntimeException} for some invalid frame headers. This stream reports them like
+     * any other invalid input.
+     */
     private static final class CheckedInput extends FilterInputStream {
         CheckedInput(InputStream source) {
             super(source);

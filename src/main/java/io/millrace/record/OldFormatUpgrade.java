@@ -5,10 +5,10 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes entries of the formats 0 and 1 as batches of format 2: the same records with the same offsets and timestamps. Single
- * records are gathered into batches, compressed ones stay together under their codec.
+ * Converts entries in message formats v0 and v1 to v2 batches, preserving offsets and timestamps. Uncompressed records
+ * are collected into batches. Compressed ones stay together and keep their codec.
  *
- * <p>Confined to its user, who gives it the entries of one log in order.
+ * <p>Not thread-safe. The caller passes the entries of one log in order.
  */
 public final class OldFormatUpgrade {
     private static final int GATHERED_BYTES = 16 << 10;
@@ -21,7 +21,7 @@ public final class OldFormatUpgrade {
     private long firstOffset;
     private long nextOffset;
 
-    /** Takes whole batches. */
+    /** Receives complete batches. */
     public interface Output {
         void write(ByteBuffer batch) throws IOException;
     }
@@ -33,8 +33,8 @@ public final class OldFormatUpgrade {
     /**
      * Adds one entry.
      *
-     * @param leaderEpoch epoch that the log knows for it, or -1
-     * @throws CorruptRecordException it cannot be read, or does not follow the one before; nothing of it was written
+     * @param leaderEpoch the entry's leader epoch, or -1 if unknown
+     * @throws CorruptRecordException if the entry is unreadable or out of order; none of it was written
      */
     public void add(ByteBuffer entry, int leaderEpoch) throws IOException, CorruptRecordException {
         try (OldRecordReader reader = OldRecordReader.open(entry)) {
@@ -72,7 +72,7 @@ public final class OldFormatUpgrade {
         nextOffset = next;
     }
 
-    /** A batch has one timestamp when the broker has set it. */
+    /** With LogAppendTime, all records of a batch share one timestamp. */
     private boolean fits(RecordBatchBuilder batch, OldRecordReader reader, int leaderEpoch) {
         return batch.sizeBytes() < GATHERED_BYTES
                 && leaderEpoch == gatheringEpoch
@@ -95,13 +95,13 @@ public final class OldFormatUpgrade {
         batch.append(reader.offset(), reader.timestampMs(), reader.key(), reader.value());
     }
 
-    /** Notes a batch of format 2 that stands between the entries and stays as it is. */
+    /** Accounts for a v2 batch between legacy entries, which is left unchanged. */
     public void skip(RecordBatch batch) throws IOException {
         finish();
         nextOffset = Math.max(nextOffset, batch.nextOffset());
     }
 
-    /** Writes what was gathered. */
+    /** Writes the pending batch. */
     public void finish() throws IOException {
         RecordBatchBuilder batch = gathering;
         if (batch != null) {

@@ -4,9 +4,9 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One record of format 0 or 1 as it stands there. Immutable but for its buffers.
+ * One record in message format v0 or v1, as stored. Immutable except for its buffers.
  *
- * @param timestampMs -1 in format 0
+ * @param timestampMs -1 in format v0
  */
 record OldRecord(
         long offset,
@@ -17,7 +17,7 @@ record OldRecord(
         @Nullable ByteBuffer value) {
     private static final int CRC_BYTES = 4;
 
-    /** Reads what stands behind the offset and the size. */
+    /** Parses the bytes that follow the offset and size fields. */
     static OldRecord parse(long offset, ByteBuffer bytes) throws CorruptRecordException {
         ByteBuffer source = bytes.duplicate().position(bytes.position() + CRC_BYTES);
         int magic = source.get();

@@ -9,22 +9,22 @@ import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cursor over the records of one entry in the formats 0 and 1, which Kafka wrote before its version 0.11 and still reads: a
- * single record, or compressed ones in the value of a record around them. Holds one record in memory.
+ * A cursor over the records of one entry in message format v0 or v1, which Kafka wrote before 0.11 and still reads. An entry is
+ * a single record, or a wrapper record whose value holds compressed records. The cursor holds one record in memory.
  *
  * <pre>
  *  offset int64 · size int32 · crc int32 · magic int8 · attributes int8 · timestamp int64 (format 1) ·
  *  key length int32 (-1: null), key · value length int32, value
  * </pre>
  *
- * In format 1 the offsets within compressed records count from the first of them, and the entry has the offset of the last.
- * Confined to its user; {@link #key} and {@link #value} are valid until the next call of {@link #next}.
+ * In format v1 the inner offsets are relative to the first record, and the wrapper has the offset of the last.
+ * Not thread-safe; {@link #key} and {@link #value} are valid until the next call of {@link #next}.
  */
 public final class OldRecordReader implements AutoCloseable {
-    /** Bytes of an entry before those that its size counts. */
+    /** The size of an entry's offset and size fields, which the size excludes. */
     public static final int OVERHEAD_BYTES = 12;
 
-    /** Bytes with which an entry of any format tells its size and its format. */
+    /** The prefix of an entry, in any format, that contains its size and magic byte. */
     public static final int PREFIX_BYTES = 17;
 
     private static final int MIN_SIZE_BYTES = 14;
@@ -35,7 +35,7 @@ public final class OldRecordReader implements AutoCloseable {
 
     private final OldRecord entry;
     private final Compression compression;
-    /** Offset of the first compressed record, where those within count from it. */
+    /** The offset of the first compressed record, if the inner offsets are relative to it. */
     private final long baseOffset;
 
     private final @Nullable DataInputStream inner;
@@ -50,8 +50,8 @@ public final class OldRecordReader implements AutoCloseable {
     }
 
     /**
-     * Size of the whole entry that begins at {@code at}, of which at least 17 bytes are there; empty where they begin none in an
-     * old format.
+     * Returns the total size of the entry at {@code at}, of which at least 17 bytes must be available. Returns empty if
+     * it is not a legacy entry.
      */
     public static Optional<Integer> sizeOf(ByteBuffer bytes, int at, long remaining) {
         long sizeBytes = OVERHEAD_BYTES + (long) bytes.getInt(at + SIZE_AT);
@@ -64,9 +64,9 @@ public final class OldRecordReader implements AutoCloseable {
     }
 
     /**
-     * Opens one whole entry, whose bytes must stay in place until the reader is closed.
+     * Opens one complete entry, whose bytes must not change until the reader is closed.
      *
-     * @throws CorruptRecordException the checksum is not that of the bytes, or they are of another form
+     * @throws CorruptRecordException if the checksum does not match or the entry is malformed
      */
     public static OldRecordReader open(ByteBuffer bytes) throws CorruptRecordException {
         CRC32 crc = new CRC32();
@@ -117,7 +117,7 @@ public final class OldRecordReader implements AutoCloseable {
         }
     }
 
-    /** In format 0 the checksum of an LZ4 frame's header covers four bytes too many. */
+    /** In format v0, the checksum of an LZ4 frame header wrongly covers four extra bytes. */
     private static ByteBuffer withTrueChecksum(ByteBuffer frame) throws CorruptRecordException {
         ByteBuffer copy =
                 ByteBuffer.allocate(frame.remaining()).put(frame.duplicate()).flip();
@@ -129,7 +129,7 @@ public final class OldRecordReader implements AutoCloseable {
         }
     }
 
-    /** Moves to the next record; false behind the last one. */
+    /** Moves to the next record. Returns false after the last one. */
     public boolean next() throws CorruptRecordException {
         if (inner == null) {
             boolean first = current == null;

@@ -5,18 +5,18 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A reusable view of one record batch (magic 2) inside a buffer; nothing is copied or allocated per batch or record.
+ * A reusable view of one record batch (magic 2) in a buffer. Nothing is copied or allocated per batch or record.
  *
- * <p>Confined to its user. The layout is Kafka's: base offset 8, batch length 4, partition leader epoch 4, magic 1,
- * CRC32C 4 (of everything behind it), attributes 2, last offset delta 4, base timestamp 8, max timestamp 8, producer id
- * 8, producer epoch 2, base sequence 4, record count 4, records. Attributes: bits 0-2 compression, 3 log append time, 4
- * transactional, 5 control, 6 base timestamp is a delete horizon (KIP-534).
+ * <p>Not thread-safe. The layout is Kafka's, with sizes in bytes: base offset 8, batch length 4, partition leader epoch
+ * 4, magic 1, CRC32C 4 (of everything after it), attributes 2, last offset delta 4, base timestamp 8, max timestamp 8,
+ * producer ID 8, producer epoch 2, base sequence 4, record count 4, records. Attributes: bits 0-2 compression, 3 log
+ * append time, 4 transactional, 5 control, 6 base timestamp is a delete horizon (KIP-534).
  *
- * <p>The view believes the header: whoever reads bytes of others compares {@link #sizeBytes} with what is there and asks
- * {@link #crcIsValid} first.
+ * <p>The view does not validate the header. For untrusted input, first compare {@link #sizeBytes} with the available
+ * bytes and call {@link #crcIsValid}.
  */
 public final class RecordBatch {
-    /** Bytes before the part that the length field counts: base offset and length. */
+    /** The size of the base offset and length fields, which the length excludes. */
     public static final int LOG_OVERHEAD_BYTES = 12;
     /** Size of a batch without records. */
     public static final int HEADER_BYTES = 61;
@@ -30,7 +30,7 @@ public final class RecordBatch {
     public static final int NO_SEQUENCE = -1;
     /** Max timestamp of a batch without timestamps. */
     public static final long NO_TIMESTAMP = -1;
-    /** Leader epoch of a batch that no leader has stamped. */
+    /** Leader epoch of a batch to which no leader has assigned one. */
     public static final int NO_LEADER_EPOCH = -1;
 
     static final int LENGTH_AT = 8;
@@ -57,7 +57,9 @@ public final class RecordBatch {
     private final CRC32C crc = new CRC32C();
     private ByteBuffer buffer = NOTHING;
     private int start;
-    /** Second window on {@code windowOf}, so that a checksum moves neither the caller's position nor its limit. */
+    /**
+     * A duplicate of {@code windowOf}, so that computing a checksum leaves the caller's position and limit unchanged.
+     */
     private ByteBuffer window = NOTHING;
 
     private @Nullable ByteBuffer windowOf;
@@ -72,12 +74,12 @@ public final class RecordBatch {
         return this;
     }
 
-    /** The buffer this view looks into. */
+    /** Returns the underlying buffer. */
     ByteBuffer buffer() {
         return buffer;
     }
 
-    /** The whole batch as a window on the buffer: position at its start, limit at its end. */
+    /** Returns a view of the buffer whose position and limit enclose the batch. */
     public ByteBuffer bytes() {
         ByteBuffer bytes = buffer.duplicate();
         bytes.clear().position(start).limit(start + sizeBytes());
@@ -93,12 +95,15 @@ public final class RecordBatch {
         return buffer.getLong(start);
     }
 
-    /** Places the batch in a log; outside the checksum. */
+    /** Sets the base offset, which the checksum does not cover. */
     public void baseOffset(long baseOffset) {
         buffer.putLong(start, baseOffset);
     }
 
-    /** Whole size of the batch in the log, overhead included; below {@link #HEADER_BYTES} when the length is nonsense. */
+    /**
+     * Returns the total size of the batch, including the log overhead. Less than {@link #HEADER_BYTES} if the length
+     * field is invalid.
+     */
     public int sizeBytes() {
         return LOG_OVERHEAD_BYTES + buffer.getInt(start + LENGTH_AT);
     }
@@ -107,7 +112,7 @@ public final class RecordBatch {
         return buffer.getInt(start + LEADER_EPOCH_AT);
     }
 
-    /** Stamps the term of the leader; outside the checksum. */
+    /** Sets the partition leader epoch, which the checksum does not cover. */
     public void leaderEpoch(int leaderEpoch) {
         buffer.putInt(start + LEADER_EPOCH_AT, leaderEpoch);
     }
@@ -116,13 +121,13 @@ public final class RecordBatch {
         return buffer.get(start + MAGIC_AT);
     }
 
-    /** The checksum as the header states it. */
+    /** Returns the checksum stored in the header. */
     public int crc() {
         return buffer.getInt(start + CRC_AT);
     }
 
-    /** The checksum as the bytes say; the whole batch must be below the buffer's capacity. */
-    @SuppressWarnings("ReferenceEquality") // Two buffers of equal content are two places all the same.
+    /** Computes the checksum. The whole batch must be within the buffer's capacity. */
+    @SuppressWarnings("ReferenceEquality") // Buffers with equal content are still distinct memory.
     public int computeCrc() {
         if (windowOf != buffer) {
             window = buffer.duplicate();
@@ -142,7 +147,7 @@ public final class RecordBatch {
         return buffer.getShort(start + ATTRIBUTES_AT);
     }
 
-    /** The codec's number, as {@link Compression#ofId} takes it. */
+    /** Returns the codec ID for {@link Compression#ofId}. */
     public int compressionId() {
         return attributes() & COMPRESSION_MASK;
     }
@@ -177,12 +182,12 @@ public final class RecordBatch {
         return baseOffset() + lastOffsetDelta();
     }
 
-    /** Offset behind the batch. */
+    /** Returns the offset after the batch. */
     public long nextOffset() {
         return lastOffset() + 1;
     }
 
-    /** The timestamp that records' deltas count from. */
+    /** Returns the timestamp that the records' deltas are relative to. */
     public long baseTimestampMs() {
         return buffer.getLong(start + BASE_TIMESTAMP_AT);
     }
@@ -191,7 +196,7 @@ public final class RecordBatch {
         return buffer.getLong(start + MAX_TIMESTAMP_AT);
     }
 
-    /** Sets the kind of timestamp and the largest one, and brings the checksum up to date where that changed anything. */
+    /** Sets the timestamp type and max timestamp, and updates the checksum if either changed. */
     public void stampMaxTimestamp(boolean logAppendTime, long maxTimestampMs) {
         if (isLogAppendTime() == logAppendTime && maxTimestampMs() == maxTimestampMs) {
             return;
@@ -206,7 +211,7 @@ public final class RecordBatch {
         return buffer.getLong(start + PRODUCER_ID_AT);
     }
 
-    /** The same of a batch in a buffer, without a view of it. */
+    /** Returns whether the batch at {@code start} has a producer ID, without creating a view. */
     public static boolean hasProducerId(ByteBuffer buffer, int start) {
         return buffer.getLong(start + PRODUCER_ID_AT) > NO_PRODUCER_ID;
     }
@@ -223,13 +228,13 @@ public final class RecordBatch {
         return buffer.getInt(start + BASE_SEQUENCE_AT);
     }
 
-    /** Sequence of the last record; sequences start again at 0 behind {@link Integer#MAX_VALUE}. */
+    /** Returns the sequence of the last record. Sequences wrap around to 0 after {@link Integer#MAX_VALUE}. */
     public int lastSequence() {
         int baseSequence = baseSequence();
         return baseSequence == NO_SEQUENCE ? NO_SEQUENCE : addSequence(baseSequence, lastOffsetDelta());
     }
 
-    /** The sequence {@code count} records behind {@code sequence}. */
+    /** Returns the sequence {@code count} records after {@code sequence}. */
     public static int addSequence(int sequence, int count) {
         return sequence > Integer.MAX_VALUE - count ? count - (Integer.MAX_VALUE - sequence) - 1 : sequence + count;
     }

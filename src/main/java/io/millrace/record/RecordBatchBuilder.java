@@ -11,9 +11,9 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A writer of one record batch, record by record; the settings come first, then the records, then {@link #build}.
+ * Builds one record batch. Set the header fields first, then append the records, then call {@link #build}.
  *
- * <p>Confined to its user; for one batch. Copies what it is given.
+ * <p>Not thread-safe and not reusable. Copies its inputs.
  */
 public final class RecordBatchBuilder {
     private static final ByteBuffer NO_HEADERS = ByteBuffer.wrap(new byte[] {0});
@@ -60,12 +60,12 @@ public final class RecordBatchBuilder {
         return new RecordBatchBuilder(Compression.NONE, Compression.DEFAULT_LEVEL);
     }
 
-    /** A builder without compression for a batch of about this size, so that its memory need not grow. */
+    /** Returns a builder without compression, presized for a batch of about {@code expectedBytes}. */
     public static RecordBatchBuilder plain(int expectedBytes) {
         return new RecordBatchBuilder(Compression.NONE, Compression.DEFAULT_LEVEL, expectedBytes);
     }
 
-    /** Takes over everything of {@code source}'s header that is not about its records' bytes, offsets included. */
+    /** Copies the header fields of {@code source} that do not depend on its record bytes, including the offsets. */
     public RecordBatchBuilder like(RecordBatch source) {
         offsets(source.baseOffset(), source.lastOffset());
         leaderEpoch(source.leaderEpoch());
@@ -80,7 +80,7 @@ public final class RecordBatchBuilder {
         return this;
     }
 
-    /** The header of {@code source} alone: its offsets, producer and max timestamp, and no records. */
+    /** Returns an empty batch with the offsets, producer and max timestamp of {@code source}. */
     public static ByteBuffer emptyOf(RecordBatch source) {
         RecordBatchBuilder empty = plain().like(source);
         empty.maxTimestampMs = source.maxTimestampMs();
@@ -89,14 +89,14 @@ public final class RecordBatchBuilder {
         return empty.build();
     }
 
-    /** Where the batch begins and ends, when that is not where its records do. */
+    /** Sets the batch's offset range explicitly, for when it differs from that of its records. */
     public RecordBatchBuilder offsets(long baseOffset, long lastOffset) {
         this.baseOffset = baseOffset;
         this.lastOffset = lastOffset;
         return this;
     }
 
-    /** Where the batch begins; its records follow from there. */
+    /** Sets the base offset, from which the records are numbered. */
     public RecordBatchBuilder baseOffset(long baseOffset) {
         return offsets(baseOffset, baseOffset - 1);
     }
@@ -123,21 +123,21 @@ public final class RecordBatchBuilder {
         return this;
     }
 
-    /** Gives every record this timestamp, the broker's. */
+    /** Uses LogAppendTime, with this timestamp for every record. */
     public RecordBatchBuilder logAppendTime(long timestampMs) {
         logAppendTime = true;
         maxTimestampMs = timestampMs;
         return this;
     }
 
-    /** Keeps timestamps as the records have them, and their largest. */
+    /** Uses CreateTime: records keep their timestamps, and the largest becomes the max timestamp. */
     public RecordBatchBuilder createTime() {
         logAppendTime = false;
         maxTimestampMs = RecordBatch.NO_TIMESTAMP;
         return this;
     }
 
-    /** Puts the delete horizon (KIP-534) where the base timestamp stands. */
+    /** Stores the delete horizon (KIP-534) in the base timestamp field. */
     public RecordBatchBuilder deleteHorizon(long horizonMs) {
         Invariants.check(recordCount == 0, "the delete horizon comes before the records");
         deleteHorizonSet = true;
@@ -146,28 +146,28 @@ public final class RecordBatchBuilder {
         return this;
     }
 
-    /** Adds a record behind the last one. */
+    /** Appends a record at the next offset. */
     public RecordBatchBuilder append(long timestampMs, @Nullable ByteBuffer key, @Nullable ByteBuffer value) {
         return append(nextOffset(), timestampMs, key, value, NO_HEADERS);
     }
 
-    /** Adds a record with headers behind the last one. */
+    /** Appends a record with headers at the next offset. */
     public RecordBatchBuilder append(
             long timestampMs, @Nullable ByteBuffer key, @Nullable ByteBuffer value, List<RecordHeader> headers) {
         return append(nextOffset(), timestampMs, key, value, encode(headers));
     }
 
-    /** Adds a record without headers at an offset of its own, which is above the last one. */
+    /** Appends a record without headers at an explicit offset, which must be above the last one. */
     RecordBatchBuilder append(long offset, long timestampMs, @Nullable ByteBuffer key, @Nullable ByteBuffer value) {
         return append(offset, timestampMs, key, value, NO_HEADERS);
     }
 
-    /** Adds the record at hand of {@code source} with its own offset. */
+    /** Appends the current record of {@code source}, keeping its offset. */
     public RecordBatchBuilder append(RecordReader source) {
         return append(source.offset(), source.timestampMs(), source.key(), source.value(), source.encodedHeaders());
     }
 
-    /** Adds the end of a transaction. */
+    /** Appends a transaction marker. */
     public RecordBatchBuilder append(long timestampMs, ControlRecord end) {
         return append(timestampMs, end.key(), end.value());
     }
@@ -262,15 +262,15 @@ public final class RecordBatchBuilder {
         return recordCount;
     }
 
-    /** Bytes written so far; those that the codec still holds come on top. */
+    /** Returns the bytes written so far, excluding those still buffered by the codec. */
     public int sizeBytes() {
         return bytes.size();
     }
 
-    /** Ends the batch: position 0, limit its size, on the heap. */
+    /** Finishes the batch and returns it in a heap buffer, from position 0 to the limit. */
     public ByteBuffer build() {
         try {
-            // An empty batch has no records section at all, so no frame of a codec either.
+            // An empty batch has no records section, and therefore no codec frame.
             if (recordCount == 0) {
                 bytes.truncateTo(RecordBatch.HEADER_BYTES);
             } else {
@@ -308,7 +308,7 @@ public final class RecordBatchBuilder {
         return (short) attributes;
     }
 
-    /** Bytes in memory that are handed out without another copy. */
+    /** An output buffer that exposes its bytes without copying them. */
     private static final class BatchBytes extends ByteArrayOutputStream {
         BatchBytes(int firstBytes) {
             super(firstBytes);

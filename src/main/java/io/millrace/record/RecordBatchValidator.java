@@ -9,21 +9,23 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a leader checks of a batch that a client or a coordinator wants appended, and the changes that the topic asks for.
+ * Validates the batches that a client or coordinator appends on the leader, and applies the changes that the topic
+ * config requires.
  *
- * <p>Confined to the partition's owner. Records are looked at only where a rule needs them: keys of compacted topics, a
- * bound on the oldest timestamp, and recompression; and where the header says that all of them are old. Some clients put a smaller
- * timestamp there than their records have, and retention would take those records too soon.
+ * <p>Confined to the partition's owner. Individual records are read only when necessary: for the keys of a compacted
+ * topic, for a lower bound on timestamps, for recompression, and when the header claims that all records are old. Some
+ * clients write a max timestamp that is lower than their records' timestamps, and retention would delete those records
+ * too early.
  */
 public final class RecordBatchValidator {
-    /** Records are looked at when the youngest is said to be older; less is no matter for retention. */
+    /** Records are read if the max timestamp is older than this. A smaller error does not matter for retention. */
     private static final long OLD_MS = 60_000;
 
     /**
-     * Settings of the topic that bear on a batch. Immutable.
+     * The topic configs that affect validation. Immutable.
      *
-     * @param compression codec that batches are brought to; empty keeps the producer's
-     * @param maxRecordBytes largest size of a record once decompressed, where it is looked at
+     * @param compression the target codec, or empty to keep the producer's
+     * @param maxRecordBytes the maximum decompressed size of a record, enforced when records are read
      */
     public record Rules(
             int maxBatchBytes,
@@ -38,11 +40,12 @@ public final class RecordBatchValidator {
     private final RecordBatch batch = new RecordBatch();
 
     /**
-     * Checks the bytes from position to limit: exactly one whole sound batch with offsets 0 to n-1 that a client may write.
+     * Validates the bytes from position to limit. They must be exactly one complete, valid batch with offsets 0 to n-1
+     * that a client may write.
      *
      * @param nowMs wall-clock time, for the timestamp window and for LogAppendTime
-     * @return the buffer to append: {@code batches} itself, with log append time stamped where asked, or a new heap buffer
-     *     where it had to be recompressed
+     * @return the buffer to append: {@code batches} itself, with the log append time set if configured, or a new heap
+     *     buffer if the batch was recompressed
      */
     public Outcome<ByteBuffer> validateClient(ByteBuffer batches, Rules rules, long nowMs) {
         Refusal fault = checkWhole(batches, rules);
@@ -53,9 +56,9 @@ public final class RecordBatchValidator {
     }
 
     /**
-     * As {@link #validateClient} for this cluster's own coordinators: one or more batches, and control batches are allowed and
-     * left as they are. Their size is bounded by the requests that they come from, and not by the topic: a coordinator whose event
-     * were refused would have to forget all that it knows, and would be told the same again.
+     * As {@link #validateClient}, for this cluster's coordinators. Allows multiple batches, and control batches, which
+     * are left unchanged. Sizes are bounded by the originating requests rather than by the topic config: a coordinator
+     * whose write was rejected would have to discard its state, and would then be rejected again.
      */
     public Outcome<ByteBuffer> validateCoordinator(ByteBuffer batches, Rules rules, long nowMs) {
         List<ByteBuffer> checked = new ArrayList<>(1);
@@ -86,7 +89,9 @@ public final class RecordBatchValidator {
         return run.flip();
     }
 
-    /** Checks lengths, magic and checksums of a run of whole batches that a leader sent; offsets must rise. */
+    /**
+     * Checks the lengths, magic bytes and checksums of complete batches from a leader, and that their offsets increase.
+     */
     public Outcome<ByteBuffer> validateReplicated(ByteBuffer batches) {
         int position = batches.position();
         long nextOffset = 0;
@@ -107,7 +112,7 @@ public final class RecordBatchValidator {
         return Outcome.done(batches);
     }
 
-    /** Points {@link #batch} at {@code position} when a sound batch is there. */
+    /** Points {@link #batch} at {@code position} if a valid batch is there. */
     private @Nullable Refusal checkBytes(ByteBuffer batches, int position) {
         int available = batches.limit() - position;
         if (available < RecordBatch.HEADER_BYTES) {
@@ -135,7 +140,7 @@ public final class RecordBatchValidator {
 
     private @Nullable Refusal checkWhole(ByteBuffer batches, Rules rules) {
         int position = batches.position();
-        // Size before checksum: what is too large is not worth reading.
+        // Check the size first, to avoid computing the checksum of an oversized batch.
         if (batches.remaining() >= RecordBatch.HEADER_BYTES
                 && batch.wrap(batches, position).sizeBytes() > rules.maxBatchBytes) {
             return tooLarge(batch.sizeBytes(), rules);
@@ -193,7 +198,7 @@ public final class RecordBatchValidator {
 
     private Outcome<ByteBuffer> apply(ByteBuffer batches, Rules rules, long nowMs) {
         if (!rules.logAppendTime && batch.isLogAppendTime()) {
-            batch.stampMaxTimestamp(false, batch.maxTimestampMs()); // The topic decides, as in Kafka.
+            batch.stampMaxTimestamp(false, batch.maxTimestampMs()); // The topic config wins, as in Kafka.
         }
         boolean recompress =
                 rules.compression.isPresent() && rules.compression.get().id() != batch.compressionId();
@@ -202,7 +207,9 @@ public final class RecordBatchValidator {
                 : Outcome.done(stamped(batches, rules, nowMs));
     }
 
-    /** Whether timestamps must be read from the records: by the header only the youngest one is known, if it tells the truth. */
+    /**
+     * Returns whether timestamps must be read from the records. The header gives only the largest, and may be wrong.
+     */
     private boolean mayHaveOtherTimestamps(Rules rules, long nowMs) {
         return !rules.logAppendTime
                 && (rules.timestampBeforeMaxMs != Long.MAX_VALUE
@@ -232,7 +239,7 @@ public final class RecordBatchValidator {
                 }
                 checkRecord(reader, expected++, rules, nowMs, faults);
                 maxTimestampMs = Math.max(maxTimestampMs, reader.timestampMs());
-                // Asked on the way: a small batch may unfold to any size.
+                // Checked incrementally, because a small batch can decompress to any size.
                 if (copy != null && copy.append(reader).sizeBytes() > rules.maxBatchBytes) {
                     return new Outcome.Refused<>(tooLarge(copy.sizeBytes(), rules));
                 }

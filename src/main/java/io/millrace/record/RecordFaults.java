@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The records of one batch that may not be appended. None of the batch is then, but a client that is told which ones they
- * are (KIP-467) can give the reason to their senders and send the others again.
+ * Collects the invalid records of one batch. The whole batch is rejected, but with per-record errors (KIP-467) a client
+ * can fail those records and resend the others.
  *
- * <p>Confined to the worker of its caller. Bounded: a batch of a million bad records names the first thousand.
+ * <p>Confined to the calling worker. Bounded: only the first thousand errors are reported.
  */
 final class RecordFaults {
     private static final int MAX_FAULTS = 1_000;
@@ -20,18 +20,18 @@ final class RecordFaults {
     private Refusal.Reason reason = Refusal.Reason.INVALID_RECORD;
     private int count;
 
-    /** Notes what is wrong with a record; {@code fault} continues a sentence that begins with the record. */
+    /** Adds an error for a record. {@code fault} completes a sentence whose subject is the record. */
     void add(int index, Refusal.Reason why, String fault) {
         count++;
         if (why == Refusal.Reason.INVALID_TIMESTAMP) {
-            reason = why; // As Kafka: a timestamp out of bounds names the error, whatever else is wrong.
+            reason = why; // As in Kafka, an out-of-range timestamp determines the error code.
         }
         if (faults.size() < MAX_FAULTS) {
             faults.add(new RecordFault(index, "record " + index + " of the batch " + fault));
         }
     }
 
-    /** Why the batch is refused; empty when no record is to blame. */
+    /** Returns the error for the batch, or empty if all records are valid. */
     Optional<Refusal> refusal() {
         if (faults.isEmpty()) {
             return Optional.empty();

@@ -3,5 +3,8 @@ package io.millrace.record;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** One header of a record; the value may be null. Immutable as long as nobody moves or writes the value's buffer. */
+/**
+ * A record header, whose value may be null. Immutable as long as the value buffer's position and content are not
+ * changed.
+ */
 public record RecordHeader(String key, @Nullable ByteBuffer value) {}

@@ -10,16 +10,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cursor over the records of one batch; decompresses as it goes and holds one record in memory.
+ * A cursor over the records of one batch. It decompresses incrementally and holds one record in memory.
  *
- * <p>Confined to its user. {@link #key}, {@link #value} and {@link #headers} are views that are valid until the next
- * call of {@link #next}. Record layout: length varint, attributes 1, timestamp delta varlong, offset delta varint, key
- * length varint (-1: null) and key, value likewise, header count varint, headers (key length, key, value length, value).
+ * <p>Not thread-safe. {@link #key}, {@link #value} and {@link #headers} are views that are valid until the next call to
+ * {@link #next}. Record layout: length varint, attributes 1, timestamp delta varlong, offset delta varint, key length
+ * varint (-1: null) and key, value likewise, header count varint, headers (key length, key, value length, value).
  */
 public final class RecordReader implements AutoCloseable {
     /**
-     * Upper bound of one record in a compressed batch. A batch of a few kilobytes can unfold to any size, and growing to it takes
-     * twice the record: so it is also a small part of the heap.
+     * The maximum size of one record in a compressed batch. A few kilobytes can decompress to any size, and growing the
+     * buffer takes twice the record size, so the limit is also capped at a fraction of the heap.
      */
     public static final int MAX_RECORD_BYTES =
             (int) Math.min(128 << 20, Runtime.getRuntime().maxMemory() / 8);
@@ -32,7 +32,7 @@ public final class RecordReader implements AutoCloseable {
     private final boolean logAppendTime;
     private final int recordCount;
     private final int maxRecordBytes;
-    /** Null where the records are not compressed: then they are read in place. */
+    /** Null for uncompressed records, which are read in place. */
     private final @Nullable InputStream input;
 
     private ByteBuffer bytes;
@@ -61,12 +61,14 @@ public final class RecordReader implements AutoCloseable {
         this.recordEnd = bytes.position();
     }
 
-    /** Starts before the first record of {@code batch}, whose bytes must stay in place until the reader is closed. */
+    /**
+     * Opens a reader before the first record of {@code batch}, whose bytes must not change until the reader is closed.
+     */
     public static RecordReader open(RecordBatch batch) throws CorruptRecordException {
         return open(batch, MAX_RECORD_BYTES);
     }
 
-    /** As {@link #open(RecordBatch)}, refusing compressed records that unfold to more than {@code maxRecordBytes}. */
+    /** As {@link #open(RecordBatch)}, rejecting records that decompress to more than {@code maxRecordBytes}. */
     static RecordReader open(RecordBatch batch, int maxRecordBytes) throws CorruptRecordException {
         int from = batch.start() + RecordBatch.HEADER_BYTES;
         int to = batch.start() + batch.sizeBytes();
@@ -95,8 +97,8 @@ public final class RecordReader implements AutoCloseable {
     /**
      * Moves to the next record.
      *
-     * @return false behind the last one
-     * @throws CorruptRecordException the records are not as many or not of the form that the header promises
+     * @return false after the last one
+     * @throws CorruptRecordException if a record is malformed or the record count does not match the header
      */
     public boolean next() throws CorruptRecordException {
         if (recordsRead >= recordCount) {
@@ -141,7 +143,7 @@ public final class RecordReader implements AutoCloseable {
             }
             int filled = 0;
             while (filled < length) {
-                // Grows with what really arrives, not with what the length claims.
+                // Grow with the actual data, not with the declared length.
                 if (filled == bytes.capacity()) {
                     grow((int) Math.min(length, 2L * filled));
                 }
@@ -182,7 +184,7 @@ public final class RecordReader implements AutoCloseable {
         }
     }
 
-    /** Points {@code target} at the field at hand; false for null. */
+    /** Points {@code target} at the current field. Returns false if the field is null. */
     private boolean view(ByteBuffer target) throws CorruptRecordException {
         int length = Varint.readInt(bytes);
         if (length < -1 || length > recordEnd - bytes.position()) {

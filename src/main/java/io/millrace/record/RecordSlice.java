@@ -6,8 +6,8 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 
 /**
- * A run of record batch bytes in a segment file, ready to be sent. Holds its segment open until closed:
- * whoever receives a slice closes it exactly once on every path, also when the socket died.
+ * A range of record batch bytes in a segment file, ready to be sent. It keeps its segment open until closed. The
+ * receiver must close it exactly once on every path, including after a socket failure.
  */
 public interface RecordSlice extends AutoCloseable {
     RecordSlice EMPTY = new EmptyRecordSlice();
@@ -24,8 +24,8 @@ public interface RecordSlice extends AutoCloseable {
     int read(ByteBuffer destination, int sliceOffset) throws IOException;
 
     /**
-     * The file that the bytes are in, for a socket that the system sends them to without a copy through this process. Open until this
-     * slice is closed; whoever asks leaves it open, since others read it too. Only for a slice with bytes.
+     * Returns the underlying file channel, for zero-copy transfer to a socket. It stays open until this slice is
+     * closed. The caller must not close it, because other readers share it. Only for a non-empty slice.
      */
     FileChannel channel() throws IOException;
 
@@ -35,10 +35,10 @@ public interface RecordSlice extends AutoCloseable {
     /** Where the slice begins in {@link #channel}. */
     long position();
 
-    /** The beginning of this slice, which takes its place: only what is returned is to be closed. */
+    /** Returns a prefix that replaces this slice. Only the returned slice must be closed. */
     RecordSlice first(int bytes);
 
-    /** All of a slice, in memory of its own. */
+    /** Copies a whole slice into a new buffer. */
     static ByteBuffer copyOf(RecordSlice slice) throws IOException {
         ByteBuffer bytes = ByteBuffer.allocate(slice.sizeBytes());
         int count = 1;

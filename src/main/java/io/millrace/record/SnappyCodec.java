@@ -9,10 +9,11 @@ import org.xerial.snappy.Snappy;
 import org.xerial.snappy.SnappyOutputStream;
 
 /**
- * Snappy as Kafka clients write it: snappy-java's framing (magic 8, version 4, compatible version 4, then chunks of a
- * length 4 and one Snappy block), or, from clients that do not frame, one bare Snappy block. Immutable.
+ * Snappy as Kafka clients write it: either snappy-java's framing (8-byte magic, 4-byte version, 4-byte compatible
+ * version, then chunks of a 4-byte length and one Snappy block), or a single raw Snappy block. Immutable.
  *
- * <p>Reading is our own so that a false length cannot ask for more memory than the bytes at hand can unfold to.
+ * <p>The reader is implemented here so that a forged length cannot allocate more memory than the input can decompress
+ * to.
  */
 final class SnappyCodec {
     private static final long MAGIC = 0x82534e4150505900L;

@@ -8,13 +8,16 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 
 /**
- * Tells the end of a file of batches that a crash has torn from damage further in, behind which the records go on and would be lost.
- * Stateless.
+ * Distinguishes a torn write at the end of a batch file from corruption in the middle, where truncation would lose the
+ * valid records that follow. Stateless.
  */
 public final class TornEnd {
     private TornEnd() {}
 
-    /** Offset of the first sound batch behind the first that is not; empty when there is none, as after a crash. */
+    /**
+     * Returns the offset of the first valid batch after the first invalid one, or empty if there is none, as after a
+     * crash.
+     */
     public static OptionalLong offsetBehind(Path file, long baseOffset) throws IOException {
         try (FileChannel channel = FileChannel.open(file)) {
             ByteBuffer bytes =
@@ -30,21 +33,24 @@ public final class TornEnd {
         }
     }
 
-    /** As {@link #offsetBehind(Path, long)}, where the first batch that is not sound is at {@code at}, and has that offset or a later one. */
+    /**
+     * As {@link #offsetBehind(Path, long)}, where the first invalid batch is at {@code at} and starts at or after
+     * {@code nextOffset}.
+     */
     public static OptionalLong offsetBehind(ByteBuffer bytes, int at, long nextOffset) {
         return positionBehind(bytes, at, nextOffset).stream()
                 .mapToLong(bytes::getLong)
                 .findFirst();
     }
 
-    /** Where that batch begins. */
+    /** Returns the position of the first valid batch after the invalid one at {@code at}. */
     public static OptionalInt positionBehind(ByteBuffer bytes, int at, long nextOffset) {
         RecordBatch batch = new RecordBatch();
-        // Sizes may be what is damaged, so a batch can begin anywhere.
+        // The length field may be corrupt, so a batch can start at any position.
         for (int behind = at + 1; behind <= bytes.capacity() - RecordBatch.HEADER_BYTES; behind++) {
             long offset = bytes.getLong(behind);
             if (offset >= nextOffset
-                    && offset - nextOffset < bytes.capacity() // Each record takes a byte at least.
+                    && offset - nextOffset < bytes.capacity() // Each record takes at least one byte.
                     && isSound(bytes, behind, batch)) {
                 return OptionalInt.of(behind);
             }

@@ -17,7 +17,7 @@ final class Varint {
         return (63 - Long.numberOfLeadingZeros(zigzag | 1)) / 7 + 1;
     }
 
-    /** Writes at {@code index} and returns the index behind it. */
+    /** Writes at {@code index} and returns the index after the value. */
     static int write(long value, byte[] target, int index) {
         int next = index;
         long rest = (value << 1) ^ (value >> 63);

@@ -11,7 +11,7 @@ import java.io.OutputStream;
 
 /** Zstandard frames (RFC 8878). Immutable. */
 final class ZstdCodec {
-    /** Small writes each cost a call into native code; collected first. */
+    /** Small writes are buffered, because each one would cost a native call. */
     private static final int BUFFER_BYTES = 16 << 10;
 
     private ZstdCodec() {}

@@ -1,22 +1,24 @@
 package io.millrace.storage.producer;
 
-/** Who wrote the batches of an append, which decides what is checked. */
+/** The source of an append, which determines how it is validated. */
 public enum AppendOrigin {
-    /** A producer: exactly one batch, no control records, sequences are checked; begins no transaction. */
+    /** A producer. Requires exactly one batch, no control records and valid sequences. Cannot start a transaction. */
     CLIENT,
-    /** As {@link #CLIENT}, and the coordinator of its transaction knows that this partition is part of it. */
+    /**
+     * As {@link #CLIENT}, but the transaction coordinator has confirmed that this partition is part of the transaction.
+     */
     VERIFIED_CLIENT,
     /** A coordinator of this cluster: control records allowed. */
     COORDINATOR,
     /**
-     * As {@link #COORDINATOR}, for a marker whose producer epoch is above that of the records it ends (KIP-890): it has an
-     * effect once only, however often and late it comes.
+     * As {@link #COORDINATOR}, for a marker with a bumped producer epoch (KIP-890). It takes effect only once, even if
+     * it is repeated or delayed.
      */
     BUMPED_MARKER,
-    /** A leader, by replication: offsets and epochs are kept as they are. */
+    /** Replication from the leader. Offsets and epochs are preserved. */
     REPLICATION;
 
-    /** Whether a producer numbered the records. */
+    /** Returns whether the records come from a producer, which assigned their sequence numbers. */
     public boolean ofProducer() {
         return this == CLIENT || this == VERIFIED_CLIENT;
     }

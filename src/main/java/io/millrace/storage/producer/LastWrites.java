@@ -9,7 +9,10 @@ import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Where the producers of a log had last written when a compaction was planned. Confined to the cleaner thread that it is given to. */
+/**
+ * Each producer's last write to a log at the time a compaction was planned. Confined to the cleaner thread that
+ * receives it.
+ */
 public final class LastWrites {
     private static final Logger LOG = LoggerFactory.getLogger(LastWrites.class);
 
@@ -32,7 +35,10 @@ public final class LastWrites {
         this.spilled = spilled;
     }
 
-    /** Whether a batch must stay, even empty, so that its producer's sequence or epoch is not forgotten. True if that is unknown. */
+    /**
+     * Returns whether a batch must be retained, even if empty, to preserve its producer's sequence or epoch. True if
+     * unknown.
+     */
     public boolean mustKeep(RecordBatch batch) {
         if (!batch.hasProducerId()) {
             return false;

@@ -12,8 +12,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rules by which a leader judges a batch of a producer against what its log knows of that producer. Pure; allocates
- * nothing for a batch that it accepts.
+ * Validates a producer's batch against the producer state on the leader. Pure; allocates nothing for an accepted batch.
  */
 final class ProducerChecks {
     private final TopicPartition partition;
@@ -23,9 +22,9 @@ final class ProducerChecks {
     }
 
     /**
-     * Judges a batch before it is written.
+     * Validates a batch before it is written.
      *
-     * @param state what is known of its producer; null for nothing
+     * @param state the producer's state, or null if the producer is unknown
      */
     ProducerVerdict judge(RecordBatch batch, @Nullable ProducerState state, AppendOrigin origin)
             throws CorruptRecordException {
@@ -69,7 +68,7 @@ final class ProducerChecks {
                     state.producerId(),
                     partition);
         }
-        // A newer epoch begins another transaction, and the one that is open here has no end yet.
+        // A newer epoch would start a new transaction while the current one is still open.
         return batch.producerEpoch() == state.producerEpoch()
                 ? ProducerVerdict.ACCEPTED
                 : refused(
@@ -106,9 +105,8 @@ final class ProducerChecks {
                     marker.get().coordinatorEpoch(),
                     state.coordinatorEpoch());
         }
-        // The epoch of such a marker is new with it: where it is known, the marker has been here before, and may not
-        // end
-        // the transaction that has begun since.
+        // Such a marker introduces its epoch. If the epoch is already known, the marker is a duplicate and must not end
+        // a transaction that has started since.
         boolean repeated = origin == AppendOrigin.BUMPED_MARKER && batch.producerEpoch() == state.producerEpoch();
         return repeated ? ProducerVerdict.REPEATED_MARKER : ProducerVerdict.ACCEPTED;
     }
@@ -140,7 +138,10 @@ final class ProducerChecks {
         return new ProducerVerdict.Refused(new Refusal(reason, String.format(Locale.ROOT, template, arguments)));
     }
 
-    /** The end of a transaction in a control batch; empty for other control records and when compaction removed it. */
+    /**
+     * Returns the transaction marker in a control batch, or empty for other control records or if compaction removed
+     * it.
+     */
     static Optional<ControlRecord> markerIn(RecordBatch batch) throws CorruptRecordException {
         try (RecordReader reader = RecordReader.open(batch)) {
             return reader.next() ? ControlRecord.parse(reader.key(), reader.value()) : Optional.empty();

@@ -17,7 +17,7 @@ public final class ProducerSnapshots {
 
     private Path directory;
     private long lastSizeBytes;
-    /** Offsets of the files; null until first asked for. */
+    /** The offsets of the snapshot files; loaded lazily. */
     private @Nullable NavigableSet<Long> known;
 
     ProducerSnapshots(Path directory) {

@@ -5,12 +5,12 @@ import io.millrace.record.RecordBatch;
 import java.util.Arrays;
 
 /**
- * What a log knows of one producer: its epoch, its last five batches, its open transaction.
+ * The state of one producer in a log: its epoch, its last five batches and its open transaction.
  *
- * <p>Owned by the partition's context. All batches are of the same epoch: a new epoch forgets those before it.
+ * <p>Owned by the partition's context. All retained batches have the same epoch; a new epoch clears them.
  */
 final class ProducerState {
-    /** As many as a producer may have in flight. */
+    /** The maximum number of in-flight batches per producer. */
     static final int MAX_BATCHES = 5;
 
     static final long NO_TRANSACTION = -1;
@@ -20,7 +20,7 @@ final class ProducerState {
 
     static final int LARGE_HEAP_BYTES = 368;
 
-    /** Half of all sequences: beyond it nobody can tell what is behind from what is ahead. */
+    /** Half of the sequence space. Beyond it, wraparound makes older and newer sequences indistinguishable. */
     private static final long UNBROKEN_MAX = 1L << 30;
 
     private final long producerId;
@@ -34,13 +34,16 @@ final class ProducerState {
 
     private int batchCount;
 
-    /** Records up to the last one whose sequences follow each other without a gap: all of them are in the log. */
+    /**
+     * The length of the run of consecutive sequences that ends with the last record. All of those records are in the
+     * log.
+     */
     private long unbrokenCount;
 
     /** The producer has expired, and this state only hides an older one on disk. */
     private boolean tombstone;
 
-    /** One batch of this producer; reused in place when it falls out. */
+    /** The metadata of one batch. The object is reused when its batch is evicted. */
     private static final class Batch {
         private int lastSequence;
         private int offsetDelta;
@@ -92,7 +95,7 @@ final class ProducerState {
         return transactionFirstOffset != NO_TRANSACTION;
     }
 
-    /** Where the open transaction began, or {@link #NO_TRANSACTION}. */
+    /** Returns the first offset of the open transaction, or {@link #NO_TRANSACTION}. */
     long transactionFirstOffset() {
         return transactionFirstOffset;
     }
@@ -111,7 +114,7 @@ final class ProducerState {
         return batchCount == 0 ? 0 : batches[batchCount - 1].offsetDelta;
     }
 
-    /** How many batches are remembered; slot 0 is the oldest. */
+    /** Returns the number of retained batches. Slot 0 is the oldest. */
     int batchCount() {
         return batchCount;
     }
@@ -132,7 +135,7 @@ final class ProducerState {
         return batches[slot].timestampMs;
     }
 
-    /** Slot of the remembered batch that has exactly the sequences of {@code batch}, or -1. */
+    /** Returns the slot of the retained batch with the same sequence range as {@code batch}, or -1. */
     int duplicateOf(RecordBatch batch) {
         if (batch.producerEpoch() != producerEpoch) {
             return -1;
@@ -147,7 +150,7 @@ final class ProducerState {
         return -1;
     }
 
-    /** Whether a batch was written before those that are remembered. */
+    /** Returns whether a batch duplicates one that was written before the retained batches. */
     boolean hasForgotten(RecordBatch batch) {
         if (batchCount == 0 || batch.producerEpoch() != producerEpoch) {
             return false;
@@ -172,7 +175,9 @@ final class ProducerState {
         unbrokenCount = count;
     }
 
-    /** What to say to a batch that {@link #hasForgotten}: it stands before the oldest that is remembered. */
+    /**
+     * Returns the verdict for a batch for which {@link #hasForgotten} is true: it precedes the oldest retained batch.
+     */
     ProducerVerdict.Forgotten forgotten() {
         return new ProducerVerdict.Forgotten(batches[0].lastOffset - batches[0].offsetDelta);
     }
@@ -223,7 +228,7 @@ final class ProducerState {
         transactionFirstOffset = firstOffset;
     }
 
-    /** There is nothing left of the open transaction. */
+    /** Clears the open transaction, whose records have all been deleted. */
     void forgetTransaction() {
         transactionFirstOffset = NO_TRANSACTION;
     }
@@ -240,7 +245,7 @@ final class ProducerState {
                 producerId, producerEpoch, lastSequence(), lastTimestampMs, coordinatorEpoch, transactionFirstOffset);
     }
 
-    /** Takes over what a snapshot says beside the last batch. */
+    /** Restores the snapshot fields other than the last batch. */
     void restore(short epoch, int coordinatorEpoch, long timestampMs, long transactionFirstOffset) {
         this.producerEpoch = epoch;
         this.coordinatorEpoch = coordinatorEpoch;

@@ -16,10 +16,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a log knows of its producers: their epochs, their last five batches, their open transactions. Rebuilt from the
- * newest {@code .snapshot} file and the batches behind it.
+ * Tracks the producers of a log: their epochs, last five batches and open transactions. Rebuilt from the newest {@code
+ * .snapshot} file and the batches after it.
  *
- * <p>Owned by the partition's context. A snapshot at offset n holds the effect of all batches below n.
+ * <p>Owned by the partition's context. A snapshot at offset n reflects all batches below n.
  */
 public final class ProducerStateManager {
     private static final Logger log = LoggerFactory.getLogger(ProducerStateManager.class);
@@ -60,7 +60,7 @@ public final class ProducerStateManager {
     /** Checks a batch before it is written. Changes no state, and allocates nothing if it accepts a producer that is on the heap. */
     public ProducerVerdict check(RecordBatch batch, AppendOrigin origin) throws CorruptRecordException, IOException {
         if (origin == AppendOrigin.REPLICATION || !batch.hasProducerId()) {
-            return ProducerVerdict.ACCEPTED; // The leader has checked what it replicates.
+            return ProducerVerdict.ACCEPTED; // The leader has already validated replicated batches.
         }
         ProducerState state = producers.find(batch.producerId());
         ProducerVerdict verdict = checks.judge(batch, state, origin);
@@ -73,9 +73,9 @@ public final class ProducerStateManager {
     }
 
     /**
-     * Takes in a batch that has been written, with its final offsets and timestamp; in ascending order, each once.
+     * Applies a written batch, with its final offsets and timestamp. Each batch is applied once, in offset order.
      *
-     * @return the transaction it ended; empty for all batches but markers
+     * @return the transaction that the batch ended, or empty if it is not a marker
      */
     public Optional<CompletedTransaction> append(RecordBatch batch) throws CorruptRecordException, IOException {
         Optional<CompletedTransaction> completed = Optional.empty();
@@ -128,27 +128,27 @@ public final class ProducerStateManager {
         return undecided.lastStableOffsetBehind(completed.lastOffset());
     }
 
-    /** First offset of the oldest transaction that is open or not committed to have ended. */
+    /** Returns the first offset of the oldest transaction that is open or whose marker is not yet committed. */
     public OptionalLong firstUndecidedOffset() {
         return undecided.firstOffset();
     }
 
     /**
-     * Everything below {@code highWatermark} is committed.
+     * Marks everything below {@code highWatermark} as committed.
      *
-     * @return whether {@link #firstUndecidedOffset} may be another one now
+     * @return whether {@link #firstUndecidedOffset} may have changed
      */
     public boolean onHighWatermark(long highWatermark) {
         return undecided.onHighWatermark(highWatermark);
     }
 
-    /** Whether a batch of this producer and epoch goes on with a transaction that is open here. */
+    /** Returns whether this producer and epoch have an open transaction in this log. */
     public boolean inTransaction(long producerId, short producerEpoch) {
         ProducerState state = producers.findOnHeap(producerId);
         return state != null && state.inTransaction() && state.producerEpoch() == producerEpoch;
     }
 
-    /** Whether anything is known of a producer. */
+    /** Returns whether there is state for a producer. */
     public boolean knows(long producerId) throws IOException {
         return producers.find(producerId) != null;
     }
@@ -168,7 +168,7 @@ public final class ProducerStateManager {
         return states.stream().map(ProducerState::describe).toList();
     }
 
-    /** No known producer has a higher ID; -1 if there is none. */
+    /** Returns an upper bound on the known producer IDs, or -1 if there are none. */
     public long highestProducerId() {
         return producers.highestId();
     }
@@ -187,7 +187,7 @@ public final class ProducerStateManager {
         return loading || producers.isSpillLost();
     }
 
-    /** Offset up to which (exclusive) batches have been taken in. */
+    /** Returns the offset (exclusive) up to which batches have been applied. */
     public long endOffset() {
         return endOffset;
     }
@@ -198,12 +198,12 @@ public final class ProducerStateManager {
         endOffset = endOffsetExclusive;
     }
 
-    /** Where each producer wrote last. */
+    /** Returns the last write of each producer. */
     public LastWrites lastWrites() {
         return producers.lastWrites();
     }
 
-    /** Forgets producers that have been idle too long; an open transaction keeps its producer. */
+    /** Expires idle producers, except those with an open transaction. */
     public void expire(long nowMs) {
         producers.expireUpTo(nowMs - producerIdExpirationMs);
     }
@@ -225,8 +225,8 @@ public final class ProducerStateManager {
     }
 
     /**
-     * Takes over what another manager knows of the same log, which is more than the files say. If it has evicted producers, this one
-     * must have loaded a current snapshot of them.
+     * Copies the state of another manager of the same log, which is more complete than the files. If the other has
+     * evicted producers, this one must have loaded a current snapshot of them.
      */
     public void takeOver(ProducerStateManager other) {
         Invariants.check(endOffset == other.endOffset, "end=%d other=%d", endOffset, other.endOffset);
@@ -239,15 +239,15 @@ public final class ProducerStateManager {
         producers.putAll(other.producers);
     }
 
-    /** Forgets all producers, which returns their heap and deletes the spill files. Snapshots stay. */
+    /** Clears all producers, releasing their heap and deleting the spill files. Snapshots are kept. */
     public void forgetProducers() {
         producers.clear();
         undecided.clear();
     }
 
     /**
-     * Forgets open transactions whose records are all in front of the log's start: nobody can read them, so nobody has to wait for
-     * their outcome. One that goes on after all begins anew with its next record.
+     * Drops open transactions whose records are all below the log start offset. Those records are unreadable, so no
+     * consumer needs to wait for the outcome. If such a transaction continues, it restarts at its next record.
      */
     private void forgetDeletedTransactions(long logStartOffset) {
         for (long producerId : undecided.openBefore(logStartOffset)) {
@@ -287,7 +287,7 @@ public final class ProducerStateManager {
         producers.openTransactions(undecided.openCount());
     }
 
-    /** Forgets everything and all snapshots; the log goes on at {@code offset}. */
+    /** Clears all state and snapshots. The log continues at {@code offset}. */
     public void truncateFullyAndStartAt(long offset) throws IOException {
         forgetProducers();
         snapshots.deleteOutside(NEVER, NEVER);
@@ -297,8 +297,8 @@ public final class ProducerStateManager {
     }
 
     /**
-     * The log begins later now: what is known of producers stays, but for transactions that are gone, and no new snapshot is due below
-     * it.
+     * Handles an advance of the log start offset. Producer state is kept, except for fully deleted transactions, and no
+     * new snapshot is taken below that offset.
      */
     public void onLogStart(long logStartOffset) throws IOException {
         forgetDeletedTransactions(logStartOffset);

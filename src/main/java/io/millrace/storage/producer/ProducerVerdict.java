@@ -2,30 +2,30 @@ package io.millrace.storage.producer;
 
 import io.millrace.common.Refusal;
 
-/** What a log's producer states say to a batch before it is appended. Immutable. */
+/** The result of validating a batch against the producer state. Immutable. */
 public sealed interface ProducerVerdict {
-    /** Append it. */
+    /** The batch may be appended. */
     ProducerVerdict ACCEPTED = new Accepted();
 
-    /** It is a marker that stands in the log already. */
+    /** The batch is a marker that is already in the log. */
     ProducerVerdict REPEATED_MARKER = new RepeatedMarker();
 
-    /** Append it. */
+    /** The batch may be appended. */
     record Accepted() implements ProducerVerdict {}
 
-    /** One of the producer's last five batches is this one: answer with where it stands. */
+    /** The batch duplicates one of the producer's last five, whose offsets are returned. */
     record Duplicate(long baseOffset, long lastOffset, long timestampMs) implements ProducerVerdict {}
 
     /**
-     * It is in the log, but too many batches ago to know where.
+     * The batch is already in the log, but is too old for its offsets to be known.
      *
-     * @param beforeOffset it ends there or before
+     * @param beforeOffset the original batch ends at or before this offset
      */
     record Forgotten(long beforeOffset) implements ProducerVerdict {}
 
-    /** The end of the transaction that it speaks of is in the log, at an offset that nobody remembers. */
+    /** The marker is already in the log, at an unknown offset. */
     record RepeatedMarker() implements ProducerVerdict {}
 
-    /** Do not append it. */
+    /** The batch is rejected. */
     record Refused(Refusal refusal) implements ProducerVerdict {}
 }

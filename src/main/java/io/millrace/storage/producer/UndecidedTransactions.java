@@ -7,12 +7,12 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 
 /**
- * The transactions that readers of committed records may not pass: those that are open, and those whose marker is in the log
- * but not committed yet.
+ * The transactions that hold back the last stable offset: those that are open, and those whose marker is in the log but
+ * not yet committed.
  *
- * <p>Owned by the partition's context. Each is known by the offset of its first record, which no two share. A transaction
- * that has ended goes on counting until the high watermark has passed its marker: a leader that is elected without the
- * marker has the transaction open again, and the last stable offset must not move back then.
+ * <p>Owned by the partition's context. Each is identified by its first offset, which is unique. A completed transaction
+ * counts until the high watermark passes its marker. A leader elected without the marker would see the transaction as
+ * open again, and the last stable offset must not move backward.
  */
 final class UndecidedTransactions {
     /** Producer of each open transaction, by its first offset. */
@@ -31,15 +31,15 @@ final class UndecidedTransactions {
     }
 
     /**
-     * Lets go of the ended transactions whose markers are below {@code highWatermark}.
+     * Removes the completed transactions whose markers are below {@code highWatermark}.
      *
-     * @return whether there were any
+     * @return whether any were removed
      */
     boolean onHighWatermark(long highWatermark) {
         return !ended.isEmpty() && ended.values().removeIf(markerOffset -> markerOffset < highWatermark);
     }
 
-    /** First offset of the oldest transaction that is open or not committed to have ended. */
+    /** Returns the first offset of the oldest transaction that is open or whose marker is not yet committed. */
     OptionalLong firstOffset() {
         if (open.isEmpty() && ended.isEmpty()) {
             return OptionalLong.empty();
@@ -57,12 +57,12 @@ final class UndecidedTransactions {
         return List.copyOf(open.headMap(offset).values());
     }
 
-    /** An open transaction is not waited for any more. */
+    /** Stops tracking an open transaction. */
     void forget(long firstOffset) {
         open.remove(firstOffset);
     }
 
-    /** First offset of the oldest open transaction, as it is right behind a marker at {@code markerOffset}. */
+    /** Returns the last stable offset immediately after a marker at {@code markerOffset}. */
     long lastStableOffsetBehind(long markerOffset) {
         return open.isEmpty() ? markerOffset + 1 : open.firstKey();
     }

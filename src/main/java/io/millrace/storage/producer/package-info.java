@@ -1,6 +1,6 @@
 /**
- * What a log knows of its producers: sequence numbers, open transactions, and their snapshots on disk. May use common, common.memory,
- * record and storage.file.
+ * The producer state of a log: sequence numbers, open transactions, and their snapshots on disk. May use common,
+ * common.memory, record and storage.file.
  */
 @NullMarked
 package io.millrace.storage.producer;

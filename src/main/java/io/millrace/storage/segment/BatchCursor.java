@@ -7,15 +7,15 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Walks the batches of a segment's file by their headers, reading a window of the file at a time.
+ * Iterates over the batch headers of a segment file, reading one window at a time.
  *
- * <p>Confined to its caller, who holds a reference on the file. Bounded: a batch of any size passes through the window;
- * a length field that lies is found out before anything is read.
+ * <p>Confined to its caller, which holds a reference to the file. Memory is bounded: a batch of any size is streamed
+ * through the window, and an invalid length field is detected before the batch is read.
  */
 public final class BatchCursor {
-    /** Enough for lookups, where the batch wanted is a few KB away. */
+    /** Enough for lookups, where the target batch is a few KB away. */
     static final int LOOKUP_WINDOW_BYTES = 8 << 10;
-    /** For walks through a whole file. */
+    /** For scans of a whole file. */
     public static final int SCAN_WINDOW_BYTES = 128 << 10;
 
     private static final int MAGIC = 2;
@@ -26,7 +26,7 @@ public final class BatchCursor {
     private final int endExclusive;
     private final ByteBuffer window;
     private final RecordBatch batch = new RecordBatch();
-    /** File position of the window's first byte; the window's limit says how many bytes are valid. */
+    /** File position of the window's first byte. The window's limit is the number of valid bytes. */
     private long windowAt;
 
     private int position;
@@ -35,9 +35,9 @@ public final class BatchCursor {
     private @Nullable String damage;
 
     /**
-     * A cursor before the batch at {@code position}.
+     * Creates a cursor before the batch at {@code position}.
      *
-     * @param endExclusive file position where the walk ends
+     * @param endExclusive the file position at which the iteration ends
      */
     public BatchCursor(SegmentFile file, int position, int endExclusive, ByteBuffer window) {
         this.file = file;
@@ -49,7 +49,7 @@ public final class BatchCursor {
     /**
      * Moves to the next batch.
      *
-     * @return false at the end, or where the bytes are no batch: then {@link #damage} says why
+     * @return false at the end, or if the bytes are not a batch, in which case {@link #damage} gives the reason
      */
     public boolean next() throws IOException {
         if (damage != null || nextPosition >= endExclusive) {
@@ -84,8 +84,8 @@ public final class BatchCursor {
     }
 
     /**
-     * Whether everything from the last place on that {@link #next} looked at is zero: {@link PreparedSpace}, and no record, because none has
-     * a zero where the format's number stands.
+     * Returns whether all bytes from the last position that {@link #next} examined are zero. They are then {@link
+     * PreparedSpace} rather than a batch, whose magic byte is never zero.
      */
     public boolean onlyZerosLeft() throws IOException {
         for (int at = position; at < endExclusive; at += window.limit()) {
@@ -109,7 +109,7 @@ public final class BatchCursor {
         return at == bytes.limit();
     }
 
-    /** The current batch; only its header, unless {@link #loadWhole} said that all of it is there. */
+    /** Returns the current batch. Only its header is available unless {@link #loadWhole} returned true. */
     public RecordBatch batch() {
         return batch;
     }
@@ -126,7 +126,7 @@ public final class BatchCursor {
         return nextPosition;
     }
 
-    /** Brings the current batch into the window; false when it is larger than the window. */
+    /** Loads the whole current batch. Returns false if it is larger than the window. */
     public boolean loadWhole() throws IOException {
         if (sizeBytes > window.capacity()) {
             return false;
@@ -157,7 +157,7 @@ public final class BatchCursor {
         long index = from - windowAt;
         if (index < 0 || index + count > window.limit()) {
             int wanted = Math.max(count, Math.min(window.capacity(), endExclusive - from));
-            // After a large batch only headers are interesting: do not read a window to look at 61 bytes.
+            // After a large batch, read only the 61-byte header rather than a whole window.
             if (count == RecordBatch.HEADER_BYTES && sizeBytes > window.capacity()) {
                 wanted = count;
             }

@@ -3,19 +3,19 @@ package io.millrace.storage.segment;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Which bytes of a segment's file are known to be as they were written: those that this process put there, and of those that it
- * found when it opened the file the ones that were read again since.
+ * Tracks which bytes of a segment file are known to be intact: those that this process wrote, and pre-existing bytes
+ * that have been verified since the file was opened.
  *
- * <p>Thread-safe because it is one atomic number. Of the bytes found it remembers one range, which grows with whoever reads on;
- * what it forgets costs another look.
+ * <p>Thread-safe because the state is one atomic long. Only one range of pre-existing bytes is tracked, which grows
+ * with sequential reads. Any other range must be verified again.
  */
 public final class CheckedBytes {
     private final int foundBytes;
 
-    /** First position in the upper half, first one behind in the lower. */
+    /** The start position in the upper 32 bits, and the exclusive end in the lower 32. */
     private final AtomicLong range = new AtomicLong();
 
-    /** Nothing is known yet of the first {@code foundBytes}. */
+    /** Creates a tracker in which the first {@code foundBytes} are unverified. */
     CheckedBytes(int foundBytes) {
         this.foundBytes = foundBytes;
     }
@@ -39,7 +39,7 @@ public final class CheckedBytes {
         range.accumulateAndGet(pack(from, to), CheckedBytes::union);
     }
 
-    /** Both ranges where they touch, else the longer one. */
+    /** Returns the union of the ranges if they touch, otherwise the longer one. */
     private static long union(long known, long added) {
         boolean touch = first(added) <= behind(known) && first(known) <= behind(added);
         if (touch) {

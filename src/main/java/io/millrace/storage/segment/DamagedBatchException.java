@@ -2,7 +2,7 @@ package io.millrace.storage.segment;
 
 import java.io.IOException;
 
-/** Where a batch should begin in a file there are other bytes. */
+/** Thrown when a file does not contain a valid batch where one is expected. */
 public final class DamagedBatchException extends IOException {
     private static final long serialVersionUID = 1L;
 

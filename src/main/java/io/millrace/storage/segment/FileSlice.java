@@ -9,8 +9,8 @@ import java.nio.channels.FileChannel;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A run of bytes in a segment's file. Confined to its receiver; keeps the file readable, also when it has been deleted
- * meanwhile, until closed.
+ * A byte range of a segment file. Confined to its receiver. Keeps the file readable until closed, even if the file is
+ * deleted.
  */
 public final class FileSlice implements RecordSlice {
     private final SegmentFile file;
@@ -19,7 +19,7 @@ public final class FileSlice implements RecordSlice {
     private @Nullable FileChannel held;
     private boolean closed;
 
-    /** Takes over one reference on {@code file}. */
+    /** Takes ownership of one reference to {@code file}. */
     public FileSlice(SegmentFile file, int position, int sizeBytes) {
         this.file = file;
         this.position = position;
@@ -92,7 +92,7 @@ public final class FileSlice implements RecordSlice {
             return this;
         }
         unhold();
-        closed = true; // The reference on the file goes on with the new one.
+        closed = true; // The new slice takes over the file reference.
         return new FileSlice(file, position, bytes);
     }
 

@@ -28,7 +28,7 @@ public final class HotTail {
     /** Records an append. Times are monotonic. */
     public void onAppend(long firstOffset, int sizeBytes, long nowMs) {
         Window window = current;
-        boolean follows = firstOffset > window.firstOffset(); // Not at first, and not after a truncation.
+        boolean follows = firstOffset > window.firstOffset(); // False for the first append and after a truncation.
         if (!follows || currentBytes >= WINDOW_BYTES || nowMs - window.startMs() >= WINDOW_MS) {
             previous = follows ? window : Window.NONE;
             current = new Window(firstOffset, nowMs);

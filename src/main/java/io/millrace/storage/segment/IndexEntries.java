@@ -263,8 +263,9 @@ final class IndexEntries {
     }
 
     /**
-     * Cuts off the zeros behind the entries of a sealed file, if it is as long as Kafka makes one that is to grow. They must not stay
-     * where a clean stop is told: Kafka would take them for entries, the last one for the youngest record, and delete records of 1970.
+     * Truncates the trailing zeros of a sealed index file that has Kafka's preallocated length. They must not survive a
+     * clean shutdown: Kafka would read them as entries, take the last for the newest record, and delete the records as
+     * dating from 1970.
      */
     void dropZeros(int maxBytes) throws IOException {
         int preallocatedBytes = Math.min(maxBytes, KAFKAS_INDEX_BYTES) / layout.entryBytes() * layout.entryBytes();

@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finishes or undoes what was going on in a partition's directory when the node stopped: deletions, compactions, and the
- * swap of a finished compaction with its sources. Confined to the loading worker.
+ * Completes or rolls back the operations that a shutdown interrupted in a partition directory: deletions, compactions
+ * and segment swaps. Confined to the loading worker.
  */
 public final class LeftoverFiles {
     private static final Logger LOG = LoggerFactory.getLogger(LeftoverFiles.class);
@@ -28,10 +28,10 @@ public final class LeftoverFiles {
     }
 
     /**
-     * Leaves only files that belong to segments, and those with other names, as they are.
+     * Cleans up the directory, leaving only segment files and unrelated files.
      *
-     * @return base offset of the first segment, among those that are there, whose records file alone is gone: no removal of
-     *     ours ends like that, except one that a swap is about
+     * @return the base offset of the first segment within the log that has indexes but no log file; only an interrupted
+     *     swap can leave that state legitimately
      */
     public OptionalLong settle() throws IOException {
         long firstCleaned = Long.MAX_VALUE;
@@ -64,7 +64,10 @@ public final class LeftoverFiles {
         return first < baseOffset && baseOffset < last;
     }
 
-    /** A swap whose compaction still had unfinished outputs below it began too early to be trusted; its sources stay. */
+    /**
+     * Discards swaps that cannot be trusted because their compaction still had unfinished outputs below them. Their
+     * sources are kept.
+     */
     private List<Path> dropUnfinished(List<Path> swaps, long firstCleaned) throws IOException {
         List<Path> finished = new ArrayList<>();
         for (Path swap : swaps) {
@@ -119,7 +122,7 @@ public final class LeftoverFiles {
         }
     }
 
-    /** Index files whose records file is gone, as a crash in the middle of a removal leaves them; returns the first base offset. */
+    /** Deletes index files without a log file, as left by a crash during deletion. Returns the lowest base offset. */
     private long removeOrphans() throws IOException {
         long first = Long.MAX_VALUE;
         for (Path file : files()) {

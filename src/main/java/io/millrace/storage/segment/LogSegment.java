@@ -11,11 +11,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One records file with its indexes. While it is the last of its log it is <em>active</em> and grows; then it is sealed
- * and only ever deleted, truncated or replaced as a whole.
+ * A log file with its indexes. The last segment of a log is <em>active</em> and receives appends. Once sealed, a
+ * segment can only be deleted, truncated or replaced as a whole.
  *
- * <p>Owned by the partition's context; any thread may look up what the owner has published, below a bound the owner
- * gave it. A sealed segment touches no file until somebody reads it.
+ * <p>Owned by the partition's context. Any thread may look up published data below a bound obtained from the owner. A
+ * sealed segment opens no file until it is read.
  */
 public final class LogSegment {
     private static final ThreadLocal<ByteBuffer> LOOKUP_WINDOW =
@@ -23,32 +23,34 @@ public final class LogSegment {
     private static final long UNKNOWN_TIMESTAMP = Long.MIN_VALUE;
     private static final long NEVER = Long.MIN_VALUE;
 
-    /** A disk may damage at any time what it once had right; this is how long bytes are given away without another look. */
+    /** How long verified bytes are served without being verified again. Data on disk can become corrupt at any time. */
     private static final long TRUST_MS = 3_600_000;
 
     private final long baseOffset;
     private final SegmentFile records;
     private final SegmentIndexes indexes;
-    /** Replaced by the owner once what it says has grown old. */
+    /** Replaced by the owner when the verification expires. */
     private volatile CheckedBytes checked;
 
     private final int indexIntervalBytes;
     private final long createdMs;
     /** Only while active. */
     private volatile @Nullable RecentBatches recent;
-    /** Largest timestamp of the batches; {@link #UNKNOWN_TIMESTAMP} where the sealed index has not been asked yet. */
+    /** The largest batch timestamp, or {@link #UNKNOWN_TIMESTAMP} until the sealed time index has been read. */
     private volatile long maxTimestampMs = UNKNOWN_TIMESTAMP;
 
-    /** Whether the directory entry of the records file is on the disk; set by a flush. */
+    /** Whether the log file's directory entry is durable. Set by a flush. */
     private volatile boolean nameDurable;
 
-    /** When {@link #checked} was begun as far as a sealed segment goes; {@link #NEVER} while active. Owner. */
+    /**
+     * When the current {@link #checked} period of a sealed segment started, or {@link #NEVER} while active. Owner only.
+     */
     private long trustedSinceMs = NEVER;
 
     private long offsetOfMaxTimestamp = -1;
     /** Timestamp of the first batch, or -1 when empty or without timestamps. */
     private long firstTimestampMs = RecordBatch.NO_TIMESTAMP;
-    /** Bytes appended behind the last index entry. */
+    /** Bytes appended since the last index entry. */
     private int bytesSinceIndexEntry;
 
     public LogSegment(
@@ -73,12 +75,15 @@ public final class LogSegment {
         return indexes;
     }
 
-    /** Which bytes need no other look before they are read. Any thread. */
+    /** Returns the bytes that need no verification before they are served. Any thread. */
     public CheckedBytes checked() {
         return checked;
     }
 
-    /** Has bytes looked at again before they are read, if the last looks were long ago. Owner, sealed; from time to time. */
+    /**
+     * Expires old verifications, so that the bytes are verified again when read. Called periodically by the owner on
+     * sealed segments.
+     */
     public void age(long nowMs) {
         if (trustedSinceMs == NEVER || nowMs < trustedSinceMs) {
             trustedSinceMs = nowMs;
@@ -88,12 +93,12 @@ public final class LogSegment {
         }
     }
 
-    /** Time from which an active segment without timestamps ages. Owner. */
+    /** Returns the time from which the age of an active segment without timestamps is measured. Owner only. */
     long createdMs() {
         return createdMs;
     }
 
-    /** Owner, active. */
+    /** Owner only, while active. */
     long firstTimestampMs() {
         return firstTimestampMs;
     }
@@ -107,12 +112,12 @@ public final class LogSegment {
         nameDurable = true;
     }
 
-    /** Owner, active. */
+    /** Owner only, while active. */
     boolean indexesAreFull() throws IOException {
         return indexes.full();
     }
 
-    /** Makes this the segment that grows; what it already holds comes through {@link #resume} and {@link #note}. */
+    /** Makes this the active segment. Existing content is registered through {@link #resume} and {@link #note}. */
     public void activate() {
         trustedSinceMs = NEVER;
         recent = new RecentBatches(records.sizeBytes() == 0);
@@ -122,14 +127,17 @@ public final class LogSegment {
         bytesSinceIndexEntry = 0;
     }
 
-    /** Takes up state of batches that were noted in an earlier life, from the indexes. */
+    /** Restores the timestamp state of existing batches, as read from the indexes. */
     public void resume(long firstTimestampMs, long maxTimestampMs, long offsetOfMaxTimestamp) {
         this.firstTimestampMs = firstTimestampMs;
         this.maxTimestampMs = maxTimestampMs;
         this.offsetOfMaxTimestamp = offsetOfMaxTimestamp;
     }
 
-    /** Notes a batch that lies at {@code position}: timestamps, index entries, place. Owner, active. */
+    /**
+     * Registers the batch at {@code position} in the timestamps, indexes and recent batch cache. Owner only, while
+     * active.
+     */
     public void note(RecordBatch batch, int position) throws IOException {
         long lastOffset = batch.lastOffset();
         long batchMaxTimestampMs = batch.maxTimestampMs();
@@ -152,20 +160,20 @@ public final class LogSegment {
         }
     }
 
-    /** Writes what the indexes hold in memory; on failure the segment stays active. */
+    /** Writes the buffered index entries and seals the segment. On failure the segment stays active. */
     public void seal() throws IOException {
         indexes.seal(maxTimestampMs, offsetOfMaxTimestamp);
         recent = null;
     }
 
-    /** Writes what the indexes hold in memory, so that a later start finds its way; the segment stays active. */
+    /** Writes the buffered index entries for use by the next startup. The segment stays active. */
     public void persistIndexes() throws IOException {
         indexes.persist();
     }
 
     /**
-     * Place (as {@link RecentBatches} packs it) of the first batch that ends at or behind {@code offset} and lies before
-     * {@code limit}, or {@link RecentBatches#UNKNOWN}. Any thread that holds a reference.
+     * Returns the location (packed as in {@link RecentBatches}) of the first batch before {@code limit} that ends at or
+     * after {@code offset}, or {@link RecentBatches#UNKNOWN}. Any thread that holds a reference.
      */
     public long find(long offset, int limit) throws IOException {
         RecentBatches places = recent;
@@ -185,7 +193,7 @@ public final class LogSegment {
         return RecentBatches.UNKNOWN;
     }
 
-    /** A cursor with a window of this thread: only one at a time, and not kept. */
+    /** Returns a cursor over a thread-local window. A thread may use only one at a time and must not retain it. */
     public BatchCursor cursor(int position, int limit) {
         return new BatchCursor(records, position, limit, LOOKUP_WINDOW.get());
     }
@@ -199,7 +207,10 @@ public final class LogSegment {
         }
     }
 
-    /** Largest timestamp in the segment; the file's time where no batch has one, as Kafka does. Any thread. */
+    /**
+     * Returns the largest timestamp in the segment or, as in Kafka, the file's modification time if no batch has one.
+     * Any thread.
+     */
     public long largestTimestampMs() throws IOException {
         long largest = recordedMaxTimestampMs();
         return largest >= 0
@@ -217,13 +228,13 @@ public final class LogSegment {
         return known;
     }
 
-    /** Lets the files go under new names; readers that hold the records keep them. Owner. */
+    /** Renames the files. Readers that hold a reference can continue. Owner only. */
     public void rename(Path directory, String suffix) throws IOException {
         records.renameTo(LogFiles.of(directory, baseOffset, LogFiles.RECORDS + suffix));
         indexes.rename(directory, suffix);
     }
 
-    /** Gives the files the names of deleted ones; one that somebody took away is not missed. Owner. */
+    /** Renames the files for deletion, ignoring any that are missing. Owner only. */
     public void setAside(Path directory) throws IOException {
         records.setAside(LogFiles.of(directory, baseOffset, LogFiles.RECORDS + LogFiles.DELETED));
         indexes.rename(directory, LogFiles.DELETED);
@@ -236,20 +247,20 @@ public final class LogSegment {
         return paths;
     }
 
-    /** Removes the files at once; readers that hold the records keep them. Owner. */
+    /** Deletes the files immediately. Readers that hold a reference can continue. Owner only. */
     public void delete() throws IOException {
         close();
         deleteFiles();
     }
 
-    /** Removes the files and leaves it to the owner to let them go. Owner. */
+    /** Deletes the files without releasing the owner's reference. Owner only. */
     public void deleteFiles() throws IOException {
-        records.detach(); // Another file may have the name soon.
+        records.detach(); // The name may be reused soon.
         Files.deleteIfExists(records.path());
         indexes.deleteIfExists();
     }
 
-    /** Ends the owner's use: the channel closes with the last reader. */
+    /** Releases the owner's reference. The channel closes when the last reader finishes. */
     public void close() throws IOException {
         records.detach();
         records.release();

@@ -6,10 +6,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The segments of one log in offset order; the last one is active.
+ * The segments of one log in offset order. The last one is active.
  *
- * <p>Changed by the partition's owner, who replaces the whole array (rolls and deletes are rare); any thread reads the
- * array it finds. Invariants: never empty once the log is open; base offsets ascend strictly.
+ * <p>Copy-on-write: the partition's owner replaces the whole array (rolls and deletions are rare), and any thread may
+ * read it. Invariants: never empty once the log is open; base offsets strictly increase.
  */
 public final class LogSegments {
     private volatile LogSegment[] segments;
@@ -52,7 +52,7 @@ public final class LogSegments {
         return sum;
     }
 
-    /** The same of those that begin at or behind an offset, without the active one. */
+    /** Returns the size of the sealed segments that start at or after an offset. */
     public long fullBytesFrom(long offset) {
         LogSegment[] current = segments;
         long sum = 0;
@@ -62,7 +62,7 @@ public final class LogSegments {
         return sum;
     }
 
-    /** The same with the active segment. */
+    /** As {@link #fullBytesFrom}, including the active segment. */
     public long bytesFrom(long offset) {
         long sum = 0;
         for (LogSegment segment : segments) {
@@ -71,7 +71,7 @@ public final class LogSegments {
         return sum;
     }
 
-    /** How many segments begin at or behind an offset, without the active one. */
+    /** Returns the number of sealed segments that start at or after an offset. */
     public int fullSegmentsFrom(long offset) {
         LogSegment[] current = segments;
         int count = 0;
@@ -81,7 +81,7 @@ public final class LogSegments {
         return count;
     }
 
-    /** The segments as they are now, oldest first. */
+    /** Returns the current segments, oldest first. */
     public List<LogSegment> list() {
         return List.of(segments);
     }

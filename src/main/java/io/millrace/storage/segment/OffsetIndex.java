@@ -7,11 +7,13 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Sparse index of a segment: offset to the file position of a batch. Entry: relative offset 4, position 4; both rise.
+ * The sparse index from offsets to batch positions in a segment. An entry is a 4-byte relative offset and a 4-byte
+ * position; both increase.
  *
- * <p>Changed by the partition's owner; {@link #lookup} is for any thread, because entries are published as immutable
- * snapshots. The file has no checksum: a looked-up position is where to start scanning, and the scanner checks what it finds.
- * An index is <em>active</em> (appendable, never preallocated) or <em>sealed</em> (its file is checked by the first lookup).
+ * <p>Modified by the partition's owner. Any thread may call {@link #lookup}, because entries are published as immutable
+ * snapshots. The file has no checksum, so a position is only a starting point for a scan that validates what it finds.
+ * An index is either <em>active</em> (appendable, never preallocated) or <em>sealed</em> (its file is checked by the
+ * first lookup).
  */
 final class OffsetIndex {
     private static final IndexEntries.Layout LAYOUT = new IndexEntries.Layout(
@@ -29,17 +31,17 @@ final class OffsetIndex {
         this.maxCount = Math.max(maxBytes / LAYOUT.entryBytes(), 1);
     }
 
-    /** An empty active index; the file is made by the first {@link #flush}. */
+    /** Creates an empty active index. The first {@link #flush} creates the file. */
     static OffsetIndex create(Path file, long baseOffset, int maxBytes) {
         return new OffsetIndex(IndexEntries.create(file, LAYOUT), baseOffset, maxBytes);
     }
 
-    /** A sealed index over an existing file, of which nothing is read yet. */
+    /** Opens a sealed index over an existing file, without reading it. */
     static OffsetIndex open(Path file, long baseOffset, int maxBytes) {
         return new OffsetIndex(IndexEntries.open(file, LAYOUT), baseOffset, maxBytes);
     }
 
-    /** Reads the file and says why it cannot be trusted (missing, cut, not rising); then the caller rebuilds it. */
+    /** Reads the file and returns why it must be rebuilt (missing, truncated, out of order), if it must. */
     Optional<String> damage() throws IOException {
         return entries.damage();
     }
@@ -54,7 +56,7 @@ final class OffsetIndex {
         entries.activate();
     }
 
-    /** Forgets all entries, to be rebuilt; active afterwards. */
+    /** Removes all entries for a rebuild and makes the index active. */
     void clear() throws IOException {
         entries.clear();
     }
@@ -101,24 +103,24 @@ final class OffsetIndex {
         return floor == null ? 0 : floor.value();
     }
 
-    /** Offset of the first entry that points at or behind {@code position}; empty where there is none. Any thread. */
+    /** Returns the offset of the first entry that points at or after {@code position}, if any. Any thread. */
     OptionalLong offsetAtOrBehind(int position) throws IOException {
         IndexEntries.Entry ceiling =
                 entries.search(IndexEntries.Field.VALUE, position - 1L).next();
         return ceiling == null ? OptionalLong.empty() : OptionalLong.of(baseOffset + ceiling.key());
     }
 
-    /** Active only: drops entries at and behind {@code offsetExclusive}. */
+    /** Active only: drops the entries at and after {@code offsetExclusive}. */
     void truncateTo(long offsetExclusive) throws IOException {
         entries.truncateAbove(IndexEntries.Field.KEY, offsetExclusive - 1 - baseOffset);
     }
 
-    /** Writes new entries to the file, which exists afterwards; does not wait for the disk. */
+    /** Writes new entries to the file, creating it if necessary. Does not fsync. */
     void flush() throws IOException {
         entries.flush();
     }
 
-    /** Flushes and lets the memory go. */
+    /** Flushes and releases the memory. */
     void seal() throws IOException {
         entries.seal();
     }
@@ -127,7 +129,7 @@ final class OffsetIndex {
         return entries.file();
     }
 
-    /** Renames the file, which need not exist; lookups go on. */
+    /** Renames the file, which need not exist. Concurrent lookups keep working. */
     void renameTo(Path target) throws IOException {
         entries.renameTo(target);
     }

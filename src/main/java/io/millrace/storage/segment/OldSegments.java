@@ -24,8 +24,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Segments with records in the formats 0 and 1, which a Kafka has kept from before its version 0.11: they are written anew in
- * format 2, with the offsets they have, before the log is opened. A crash leaves the old file or the new one, and Kafka reads both.
+ * Converts segments in message formats v0 and v1 (from before Kafka 0.11) to v2 before the log is opened, preserving
+ * offsets. A crash leaves either the old or the new file, and Kafka can read both.
  *
  * <p>Confined to the loading worker.
  */
@@ -40,9 +40,9 @@ public final class OldSegments {
     private final LongFunction<OptionalInt> epochs;
 
     /**
-     * Over one partition's directory.
+     * Creates a converter for one partition directory.
      *
-     * @param epochs the leader epoch of an offset, where one is known
+     * @param epochs returns the leader epoch of an offset, if known
      */
     public OldSegments(TopicPartition topicPartition, Path directory, LongFunction<OptionalInt> epochs) {
         this.topicPartition = topicPartition;
@@ -50,10 +50,10 @@ public final class OldSegments {
         this.epochs = epochs;
     }
 
-    /** Entries in old formats at the beginning of a segment: their bytes, and the offset behind them. */
+    /** The legacy entries at the start of a segment: their size and the offset after them. */
     record Entries(int sizeBytes, long endOffset) {}
 
-    /** Goes over the old entries of a file by their sizes. */
+    /** Scans the legacy entries of a file by their size fields. */
     static Entries entriesOf(Path file) throws IOException {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
             ByteBuffer prefix = ByteBuffer.allocate(PREFIX_BYTES);
@@ -69,7 +69,9 @@ public final class OldSegments {
         }
     }
 
-    /** Looks at the first entry of each segment; the format may also have changed within the one before an old one. */
+    /**
+     * Checks the first entry of each segment. The format may also change within the segment that precedes a legacy one.
+     */
     public void upgrade() throws IOException {
         List<Path> segments;
         try (Stream<Path> files = Files.list(directory)) {
@@ -121,7 +123,7 @@ public final class OldSegments {
                             + " that it comes from");
         }
         Files.setLastModifiedTime(
-                aside, Files.getLastModifiedTime(file)); // By which records without timestamps expire.
+                aside, Files.getLastModifiedTime(file)); // Records without timestamps expire by the modification time.
         replace(file, aside);
         LOG.info(
                 "{}: {} had {} entries in record formats of before Kafka 0.11 and is written anew",
@@ -130,7 +132,7 @@ public final class OldSegments {
                 entries);
     }
 
-    /** The indexes know positions in the old file; without them they are built again. */
+    /** Deletes the indexes, which hold positions in the old file, so that they are rebuilt. */
     private void replace(Path file, Path aside) throws IOException {
         long baseOffset = LogFiles.offsetOf(file.getFileName().toString()).orElseThrow();
         Files.deleteIfExists(LogFiles.of(directory, baseOffset, LogFiles.OFFSET_INDEX));
@@ -139,7 +141,10 @@ public final class OldSegments {
         FileReplacement.move(aside, file);
     }
 
-    /** Copies a segment, old entries in the new format; what cannot be read stays as it is, for who looks for damage. */
+    /**
+     * Copies a segment, converting legacy entries. Unreadable bytes are copied unchanged, for the corruption checks to
+     * find.
+     */
     private int copy(Path file, DataInputStream in, long sizeBytes, FileChannel out) throws IOException {
         OldFormatUpgrade upgrade = new OldFormatUpgrade(batch -> write(out, batch));
         RecordBatch batch = new RecordBatch();

@@ -10,16 +10,17 @@ import java.nio.file.StandardOpenOption;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Zeros behind the log's bytes in a records file. An append that takes their place changes neither the length of the file nor where its
- * blocks are, so a force finds nothing for the file system's journal, which is what most of a force costs.
+ * The preallocated zeros after the data in a segment file. An append that overwrites them changes neither the file
+ * length nor its block allocation, so the fsync needs no file system journal commit, which is most of its cost.
  *
- * <p>The owner appends while one worker adds zeros further behind. Invariant: the worker writes only behind what the owner has written
- * or is writing. The owner leaves the zeros that are there only under the lock under which more are added, and they are added a piece
- * at a time. Zeros are written past the page cache; an append fills its last page up with zeros, so that the system need not read what
- * is there. What a start makes of them: {@link BatchCursor#onlyZerosLeft}.
+ * <p>The owner appends while one worker adds zeros further ahead. Invariant: the worker writes only beyond what the
+ * owner has written or is writing. The owner writes past the existing zeros only under the lock that guards their
+ * extension, and they are extended one chunk at a time. Zeros are written with direct I/O. An append pads its last page
+ * with zeros, so that the kernel need not read the page first. See {@link BatchCursor#onlyZerosLeft} for how recovery
+ * treats them.
  */
 final class PreparedSpace {
-    /** As large as what the system reads and writes at once, or a multiple of it. */
+    /** The kernel's I/O unit, or a multiple of it. */
     static final int PAGE_BYTES = 4096;
 
     private static final int PIECE_BYTES = 1 << 20;
@@ -28,20 +29,20 @@ final class PreparedSpace {
 
     private final ReentrantLock growth = new ReentrantLock(true);
 
-    /** Everything from the log's end to here is zero and has its blocks; a multiple of a page. */
+    /** Everything from the log end to here is zeroed and allocated. A multiple of the page size. */
     private volatile int endExclusive;
 
-    /** End of what the owner wrote behind {@link #endExclusive}; under the lock. */
+    /** The end of the owner's writes beyond {@link #endExclusive}. Guarded by the lock. */
     private int grownTo;
 
     private boolean closed;
 
     private final ByteBuffer fill = ZEROS.duplicate();
 
-    /** What the owner writes at once: an append, and what fills up its last page. */
+    /** The buffers of the owner's gathering write: an append and the padding of its last page. */
     private final ByteBuffer[] parts = {fill, fill};
 
-    /** No space yet behind the first {@code sizeBytes}. */
+    /** Creates an instance with nothing preallocated after the first {@code sizeBytes}. */
     PreparedSpace(int sizeBytes) {
         grownTo = sizeBytes;
     }
@@ -50,12 +51,12 @@ final class PreparedSpace {
         return (position + PAGE_BYTES - 1) & -PAGE_BYTES;
     }
 
-    /** Zeros that are left behind {@code position}. Any thread. */
+    /** Returns the number of preallocated bytes after {@code position}. Any thread. */
     int leftBehind(int position) {
         return Math.max(0, endExclusive - position);
     }
 
-    /** Writes behind the log's bytes, in the place of zeros as far as there are any. Owner. */
+    /** Writes at the log end, overwriting any preallocated zeros. Owner only. */
     void write(FileChannel channel, ByteBuffer bytes, int position) throws IOException {
         int end = Math.addExact(position, bytes.remaining());
         if (end <= endExclusive) {
@@ -74,7 +75,7 @@ final class PreparedSpace {
         }
     }
 
-    /** A page that this write is the first to touch is written whole: of the others the system knows what is in them. */
+    /** Writes a page whole if this write is the first to touch it. The other pages are already in the page cache. */
     private void overwrite(FileChannel channel, ByteBuffer bytes, int position, int end) throws IOException {
         int fillBytes = end > pageEnd(position) ? pageEnd(end) - end : 0;
         if (fillBytes == 0) {
@@ -90,13 +91,14 @@ final class PreparedSpace {
         while (fill.hasRemaining()) {
             channel.write(parts);
         }
-        parts[0] = fill; // The bytes belong to somebody else again.
+        parts[0] = fill; // Do not retain the caller's buffer.
     }
 
     /**
-     * Adds zeros up to {@code target}, unless the owner is behind it by then or has closed this. One worker at a time; blocks for the disk.
+     * Adds zeros up to {@code target}, unless the owner has passed it or closed this object. One worker at a time;
+     * blocks on disk I/O.
      *
-     * @throws IOException the disk is full, or the file system lets nobody write past the page cache
+     * @throws IOException if the disk is full, or the file system does not support direct I/O
      */
     void extendTo(int target, FileOpener opener, Path file) throws IOException {
         try (FileChannel direct = opener.open(file, StandardOpenOption.WRITE, ExtendedOpenOption.DIRECT)) {
@@ -125,7 +127,7 @@ final class PreparedSpace {
         }
     }
 
-    /** Nothing is added any more when this returns, so that the file can be cut. Owner. */
+    /** Stops preallocation. No zeros are added after this returns, so the file can be truncated. Owner only. */
     void close() {
         growth.lock();
         try {

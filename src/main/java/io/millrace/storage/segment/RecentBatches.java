@@ -3,23 +3,24 @@ package io.millrace.storage.segment;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /**
- * Where the newest batches of the active segment lie, so that a reader at the tail finds its position without touching
- * the file.
+ * A ring buffer of the locations of the active segment's newest batches, so that a tail read finds its position without
+ * file I/O.
  *
- * <p>Thread-safe because there is one writer, the partition's owner, and a reader drops whatever may have been
- * overwritten while it looked. Slot layout: last offset of the batch; its position (upper 32 bits) and size (lower 32).
+ * <p>Thread-safe because the partition's owner is the only writer, and a reader discards any slot that may have been
+ * overwritten during the read. Slot layout: the batch's last offset, then its position (upper 32 bits) and size (lower
+ * 32).
  */
 public final class RecentBatches {
-    /** Nothing known about the offset. */
+    /** The offset is not in the cache. */
     public static final long UNKNOWN = -1;
 
     private static final int SLOTS = 64;
 
     private final AtomicLongArray lastOffsets = new AtomicLongArray(SLOTS);
     private final AtomicLongArray places = new AtomicLongArray(SLOTS);
-    /** Whether the first batch ever noted is the first of its segment, so that nothing lies before it. */
+    /** Whether the first batch added was the first of its segment. */
     private final boolean fromSegmentStart;
-    /** Number of batches ever noted; slot {@code count % SLOTS} is the next to be overwritten. */
+    /** The total number of batches added. Slot {@code count % SLOTS} is the next to be overwritten. */
     private volatile long count;
 
     RecentBatches(boolean fromSegmentStart) {
@@ -36,8 +37,8 @@ public final class RecentBatches {
     }
 
     /**
-     * Place of the first batch that ends at or behind {@code offset}, for {@link #position} and {@link #sizeBytes}, or
-     * {@link #UNKNOWN}.
+     * Returns the packed location of the first batch that ends at or after {@code offset}, or {@link #UNKNOWN}. Decode
+     * it with {@link #position} and {@link #sizeBytes}.
      */
     long find(long offset) {
         long newest = count - 1;
@@ -55,7 +56,7 @@ public final class RecentBatches {
             }
             found = place;
         }
-        // The oldest batch noted may not be the first that reaches the offset.
+        // An older batch that is not cached may contain the offset.
         return fromSegmentStart && newest < SLOTS - 1 ? found : UNKNOWN;
     }
 

@@ -6,17 +6,18 @@ import java.nio.file.Files;
 import java.util.List;
 
 /**
- * How many of a log's oldest segments may go, by log start offset, time and size. Pure: decides, deletes nothing.
+ * Computes how many of a log's oldest segments may be deleted by log start offset, time and size. Pure: it deletes
+ * nothing.
  */
 public final class Retention {
     private Retention() {}
 
     /**
-     * Counts the leading segments to delete; it may be all of them, then the caller rolls first.
+     * Counts the leading segments to delete. If that is all of them, the caller must roll first.
      *
-     * @param highWatermark only segments wholly below it go
-     * @param copiedEnd of a topic that is copied to the object store only segments wholly below it go, but for those that were deleted on
-     *     demand
+     * @param highWatermark only segments entirely below it are deleted
+     * @param copiedEnd in a tiered topic, only segments entirely below it are deleted, except for those removed by
+     *     DeleteRecords
      */
     public static int expired(
             List<LogSegment> segments,
@@ -50,7 +51,10 @@ public final class Retention {
         return count;
     }
 
-    /** End of the leading full segments that are old enough to be copied to the object store, or have enough behind them. */
+    /**
+     * Returns the end offset of the leading sealed segments that are due for upload, by age or by the amount of newer
+     * data.
+     */
     public static long copyDueEnd(List<LogSegment> segments, TopicConfig config, long nowMs) throws IOException {
         long afterMs = config.tier().copyAfterMs(config);
         long afterBytes = config.tier().copyAfterBytes(config);
@@ -68,7 +72,7 @@ public final class Retention {
         return segments.get(segments.size() - 1).baseOffset();
     }
 
-    /** Whether a segment is over the age at which it goes from the disk. */
+    /** Returns whether a segment has exceeded its local retention time. */
     public static boolean isOld(LogSegment segment, TopicConfig config, long nowMs) throws IOException {
         long keptMs = config.tier().localRetentionMs(config);
         return config.cleanupDelete() && keptMs >= 0 && nowMs - newestMs(segment, config) > keptMs;

@@ -3,14 +3,14 @@ package io.millrace.storage.segment;
 import io.millrace.config.TopicConfig;
 import java.io.IOException;
 
-/** When the active segment is full or old enough to be sealed, by Kafka's rules. Pure. */
+/** Decides when the active segment is rolled by size or age, following Kafka's rules. Pure. */
 public final class RollPolicy {
     private RollPolicy() {}
 
     /**
-     * Whether {@code appendBytes} more, up to {@code lastOffset}, need a new segment.
+     * Returns whether appending {@code appendBytes}, up to {@code lastOffset}, requires a new segment.
      *
-     * @param maxTimestampMs largest timestamp about to be appended; without one, records are no reason to roll by age
+     * @param maxTimestampMs the largest timestamp to be appended; records without one do not trigger a time-based roll
      */
     public static boolean due(
             LogSegment active, TopicConfig config, int appendBytes, long lastOffset, long maxTimestampMs, long nowMs)
@@ -27,19 +27,19 @@ public final class RollPolicy {
                 || active.indexesAreFull();
     }
 
-    /** Whether an offset can be told from the segment's base offset in four bytes, as the indexes store it. */
+    /** Returns whether an offset fits in the four-byte relative offset that the indexes store. */
     public static boolean fits(LogSegment segment, long offset) {
         return offset - segment.baseOffset() <= Integer.MAX_VALUE;
     }
 
     private static boolean isOld(LogSegment active, TopicConfig config, long maxTimestampMs, long nowMs) {
         long firstMs = active.firstTimestampMs();
-        // By the records' own time where they have one, so that replayed old data rolls as it did the first time.
+        // Use record timestamps if present, so that replayed data rolls as it did originally.
         long ageMs = firstMs >= 0 ? maxTimestampMs - firstMs : nowMs - active.createdMs();
         return ageMs > maxAgeMs(config) - jitterMs(active, config);
     }
 
-    /** When a segment is old enough to be rolled, if its records are as old as its file. */
+    /** Returns when a segment is due to roll by age, assuming that its records are as old as its file. */
     public static long untilMs(LogSegment active, TopicConfig config) {
         long maxAgeMs = maxAgeMs(config);
         return maxAgeMs > Long.MAX_VALUE - active.createdMs() ? Long.MAX_VALUE : active.createdMs() + maxAgeMs;
@@ -50,7 +50,9 @@ public final class RollPolicy {
         return config.cleanupCompact() ? Math.min(config.segmentMs(), config.maxCompactionLagMs()) : config.segmentMs();
     }
 
-    /** Whether the records of the active segment have waited too long for compaction, though nothing is appended. */
+    /**
+     * Returns whether an idle active segment must roll because its records have exceeded the maximum compaction lag.
+     */
     public static boolean keepsFromCompaction(LogSegment active, TopicConfig config, long nowMs) throws IOException {
         return config.cleanupCompact()
                 && config.maxCompactionLagMs() < Long.MAX_VALUE
@@ -58,7 +60,7 @@ public final class RollPolicy {
                 && isOld(active, config, nowMs, nowMs);
     }
 
-    /** Spreads the rolls of many logs that began together; the same for a segment each time it is asked. */
+    /** Spreads the rolls of logs that were created together. Deterministic for each segment. */
     private static long jitterMs(LogSegment active, TopicConfig config) {
         long boundMs = Math.min(config.segmentJitterMs(), maxAgeMs(config));
         return boundMs <= 0 ? 0 : Integer.toUnsignedLong(active.records().path().hashCode() * 0x9E3779B9) % boundMs;

@@ -13,23 +13,23 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The records file of one segment: its name, its one channel and how many of its bytes count.
+ * The log file of one segment: its path, its single channel and its logical size.
  *
- * <p>Written by the partition's owner at a position the owner tracks, so that a failed or half write is never part of
- * the log. Read by any thread that holds a reference, even after the file is deleted. The file is open only while {@link OpenFiles}
- * allows it. Invariant: bytes before {@link #sizeBytes} do not change, except by {@link #truncateTo}.
+ * <p>The partition's owner writes at a position that it tracks, so a failed or partial write never becomes part of the
+ * log. Any thread that holds a reference may read, even after the file is deleted. The file is open only while {@link
+ * OpenFiles} allows it. Invariant: bytes before {@link #sizeBytes} change only through {@link #truncateTo}.
  */
 public final class SegmentFile {
     private final CachedFile file;
 
-    /** One for the owner and one for each reader; 0 for good once all are gone. */
+    /** One for the owner and one for each reader. Once 0, it stays 0. */
     private final AtomicInteger references = new AtomicInteger(1);
     /** Bytes that belong to the log; written by the owner. */
     private volatile int sizeBytes;
-    /** Whether the file may hold bytes behind {@link #sizeBytes} that are not to be written over. */
+    /** Whether the file may hold bytes after {@link #sizeBytes} that must be truncated rather than overwritten. */
     private boolean tailIsForeign;
 
-    /** Zeros behind {@link #sizeBytes}; written by the owner. */
+    /** The preallocated zeros after {@link #sizeBytes}; written by the owner. */
     private @Nullable PreparedSpace space;
 
     public SegmentFile(OpenFiles files, Path path, int sizeBytes) {
@@ -51,7 +51,7 @@ public final class SegmentFile {
         return new SegmentFile(new CachedFile(files, path, false), 0);
     }
 
-    /** How this file and those beside it are opened. */
+    /** Returns the opener for this file and its siblings. */
     public FileOpener opener() {
         return file.opener();
     }
@@ -73,15 +73,15 @@ public final class SegmentFile {
         return sizeBytes;
     }
 
-    /** Opens the file empty, creating it where it is missing, so that later writes need no further name. */
+    /** Creates or empties the file and opens it, so that later writes need no new directory entry. */
     public void create() throws IOException {
         file.create(); // A failed roll may have left one.
     }
 
     /**
-     * Takes a reference for a reader.
+     * Acquires a reference for a reader.
      *
-     * @return false when the file has been let go and must not be used
+     * @return false if the file has been released and must not be used
      */
     public boolean retain() {
         while (true) {
@@ -95,7 +95,7 @@ public final class SegmentFile {
         }
     }
 
-    /** Gives one reference back; the last one closes the channel. */
+    /** Releases one reference. The last release closes the channel. */
     public void release() throws IOException {
         int left = references.decrementAndGet();
         Invariants.check(left >= 0, "released more often than retained: %d", left);
@@ -110,14 +110,14 @@ public final class SegmentFile {
         file.detach(references.get() > 1);
     }
 
-    /** Waits until the file is on disk; see {@link FileChannel#force}. */
+    /** Fsyncs the file; see {@link FileChannel#force}. */
     public void force(boolean withMetadata) throws IOException {
         file.force(withMetadata);
     }
 
     /**
-     * Writes {@code bytes} behind the log's bytes, where nobody reads, in one system call as a rule. They count only
-     * after {@link #accept}; on failure {@link #reject} is due.
+     * Writes {@code bytes} after the logical end, normally in one system call. They are invisible to readers until
+     * {@link #accept}. On failure the caller must call {@link #reject}.
      */
     public void write(ByteBuffer bytes) throws IOException {
         if (tailIsForeign) {
@@ -147,7 +147,7 @@ public final class SegmentFile {
         sizeBytes = Math.addExact(sizeBytes, byteCount);
     }
 
-    /** Removes what a failed append left behind the log's bytes, now or with the next write. */
+    /** Truncates the remains of a failed append, either now or before the next write. */
     public void reject(Exception cause) {
         tailIsForeign = true;
         try {
@@ -170,7 +170,7 @@ public final class SegmentFile {
         tailIsForeign = false;
     }
 
-    /** Forgets all bytes at and behind {@code position}; on failure none is forgotten. */
+    /** Removes all bytes at and after {@code position}. On failure nothing is removed. */
     public void truncateTo(int position) throws IOException {
         Invariants.check(position <= sizeBytes, "position=%d size=%d", position, sizeBytes);
         closeSpace();
@@ -185,9 +185,9 @@ public final class SegmentFile {
     }
 
     /**
-     * Leaves the file with the log's bytes only, so that a later start may trust its size.
+     * Truncates the file to its logical size, so that the next startup can trust its length.
      *
-     * @return whether the file may have become shorter, which is on the disk with the next force
+     * @return whether the file may have shrunk, which becomes durable with the next fsync
      */
     public boolean trim() throws IOException {
         closeSpace();
@@ -198,23 +198,23 @@ public final class SegmentFile {
         return true;
     }
 
-    /** As {@link #trim}, and waits until the disk has the length. */
+    /** As {@link #trim}, and fsyncs the new length. */
     public void trimForGood() throws IOException {
         if (trim()) {
-            tailIsForeign = true; // If this fails the next one tries again.
+            tailIsForeign = true; // If the fsync fails, the next call retries it.
             force(false);
             tailIsForeign = false;
         }
     }
 
-    /** Zeros that are left for appends. Owner. */
+    /** Returns the preallocated bytes that remain for appends. Owner only. */
     public int preparedBytes() {
         return space == null ? 0 : space.leftBehind(sizeBytes);
     }
 
     /**
-     * Prepares the file for appends up to {@code target}, see {@link PreparedSpace}. Owner; the work is for one worker, before the next
-     * is asked for, and may fail without harm.
+     * Returns a task that preallocates up to {@code target}; see {@link PreparedSpace}. Owner only. One worker must run
+     * the task before the next is requested. Its failure is harmless.
      */
     public Preparation prepare(int target) {
         PreparedSpace present = space == null ? new PreparedSpace(sizeBytes) : space;
@@ -230,18 +230,18 @@ public final class SegmentFile {
         };
     }
 
-    /** Work that blocks for the disk. */
+    /** A task that blocks on disk I/O. */
     @FunctionalInterface
     public interface Preparation {
         void run() throws IOException;
     }
 
-    /** Ends all preparing; what is there is cut off before the next append. Owner. */
+    /** Stops preallocation. The existing zeros are truncated before the next append. Owner only. */
     void closeSpace() {
         if (space != null) {
             space.close();
             space = null;
-            tailIsForeign = true; // Until it is cut.
+            tailIsForeign = true; // Until it is truncated.
         }
     }
 
@@ -277,7 +277,7 @@ public final class SegmentFile {
         }
     }
 
-    /** Writes back what was already written to {@code position}; for a disk that lost it after a failed force. */
+    /** Rewrites existing bytes at {@code position}, which a failed fsync may have lost. */
     public void rewrite(ByteBuffer bytes, long position) throws IOException {
         FileChannel channel = file.pin();
         try {
@@ -287,7 +287,7 @@ public final class SegmentFile {
         }
     }
 
-    /** As {@link #renameTo}, for a file that is to go: it may be gone already. */
+    /** As {@link #renameTo}, for a file that is being deleted and may already be missing. */
     void setAside(Path target) throws IOException {
         try {
             renameTo(target);
@@ -300,7 +300,7 @@ public final class SegmentFile {
         file.renameTo(target);
     }
 
-    /** Follows the file's directory, which was renamed. Owner. */
+    /** Updates the path after the directory was renamed. Owner only. */
     public void movedTo(Path directory) {
         file.movedTo(directory.resolve(path().getFileName()));
     }

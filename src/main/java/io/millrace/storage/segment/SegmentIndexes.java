@@ -17,11 +17,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The offset, time and transaction index of one segment. Those of a sealed segment are not touched before somebody looks
- * something up; the first to do so checks them and rebuilds them from the records where they are missing or damaged.
+ * The offset, time and transaction indexes of one segment. The indexes of a sealed segment are loaded lazily: the first
+ * lookup checks them, and rebuilds them from the records if they are missing or corrupt.
  *
- * <p>Changed by the partition's owner; lookups are for any thread. While one thread checks, others do without: an answer
- * of 0 only makes the scan of the records longer.
+ * <p>Modified by the partition's owner; any thread may perform lookups. While one thread checks the indexes, the others
+ * bypass them and use position 0, which only makes their scan longer.
  */
 public final class SegmentIndexes {
     private static final Logger LOG = LoggerFactory.getLogger(SegmentIndexes.class);
@@ -60,17 +60,17 @@ public final class SegmentIndexes {
                 LogFiles.of(directory, baseOffset, LogFiles.TRANSACTION_INDEX + suffix), baseOffset);
     }
 
-    /** Empty and active. */
+    /** Creates empty active indexes. */
     public static SegmentIndexes create(Path directory, long baseOffset, int maxBytes, int indexIntervalBytes) {
         return new SegmentIndexes(directory, baseOffset, "", maxBytes, indexIntervalBytes, Trust.SOUND);
     }
 
-    /** Empty and active, under the names of a compaction that has not finished. */
+    /** Creates empty active indexes with the file names of an unfinished compaction. */
     public static SegmentIndexes createCleaned(Path directory, long baseOffset, int maxBytes, int indexIntervalBytes) {
         return new SegmentIndexes(directory, baseOffset, LogFiles.CLEANED, maxBytes, indexIntervalBytes, Trust.SOUND);
     }
 
-    /** Sealed, over files that may or may not be there and sound. */
+    /** Opens sealed indexes, whose files may be missing or corrupt. */
     public static SegmentIndexes open(Path directory, long baseOffset, int maxBytes, int indexIntervalBytes) {
         return new SegmentIndexes(directory, baseOffset, "", maxBytes, indexIntervalBytes, Trust.UNCHECKED);
     }
@@ -81,22 +81,22 @@ public final class SegmentIndexes {
 
     // --- Lookups: any thread ---
 
-    /** An offset that no batch before {@code position} reaches; empty where the index does not know one. */
+    /** Returns an offset above all batches before {@code position}, or empty if the index has none. */
     public OptionalLong offsetAtOrBehind(int position, SegmentFile records) throws IOException {
         return isSound(records) ? offsets.offsetAtOrBehind(position) : OptionalLong.empty();
     }
 
-    /** Position from where a scan finds the batch of {@code offset}. */
+    /** Returns the position from which to scan for the batch that contains {@code offset}. */
     public int positionOf(long offset, SegmentFile records) throws IOException {
         return isSound(records) ? offsets.lookup(offset) : 0;
     }
 
-    /** Offset of the first record that can have a timestamp at or above {@code timestampMs}, or one before it. */
+    /** Returns a lower bound on the offset of the first record with a timestamp at or after {@code timestampMs}. */
     public long offsetBefore(long timestampMs, SegmentFile records) throws IOException {
         return isSound(records) ? times.lookup(timestampMs).offset() : baseOffset;
     }
 
-    /** Largest timestamp the time index knows, or -1. */
+    /** Returns the largest timestamp in the time index, or -1. */
     long lastTimestampMs(SegmentFile records) throws IOException {
         return isSound(records) ? times.lastEntry().timestampMs() : RecordBatch.NO_TIMESTAMP;
     }
@@ -127,7 +127,7 @@ public final class SegmentIndexes {
         return offsetDamage.isPresent() ? offsetDamage : times.damage();
     }
 
-    /** Builds fresh index files beside those in use; only headers of the records are read. */
+    /** Builds new index files next to those in use. Reads only batch headers. */
     private void rebuild(SegmentFile records) throws IOException {
         SegmentIndexes fresh =
                 create(Objects.requireNonNull(records.path().getParent()), baseOffset, maxBytes, indexIntervalBytes);
@@ -153,7 +153,8 @@ public final class SegmentIndexes {
             try {
                 persist();
             } catch (IOException stillOnHeap) {
-                // segment.index.bytes bounds the entries, and the next flush of the log reports a lasting fault.
+                // segment.index.bytes bounds the buffered entries, and the log's next flush reports a persistent
+                // failure.
                 LOG.debug("Could not write {} now", offsets.file(), stillOnHeap);
             }
         }
@@ -163,13 +164,13 @@ public final class SegmentIndexes {
         return offsets.isFull() || times.isFull();
     }
 
-    /** Has the files of a sealed segment end with their entries, whoever wrote them. Before there are readers. */
+    /** Trims preallocated zeros from the index files of a sealed segment. Must be called before there are readers. */
     public void dropZeros() throws IOException {
         offsets.dropZeros(maxBytes);
         times.dropZeros(maxBytes);
     }
 
-    /** Makes the indexes of a sealed segment grow again, with what the files hold; damaged ones begin anew. */
+    /** Makes the indexes of a sealed segment appendable again, keeping their entries. Corrupt ones are cleared. */
     public void activate() throws IOException {
         if (trust.get() == Trust.SOUND || damage().isEmpty()) {
             offsets.activate();
@@ -180,7 +181,7 @@ public final class SegmentIndexes {
         trust.set(Trust.SOUND);
     }
 
-    /** Forgets all entries of the offset and time index, to be noted again; the indexes are active then. */
+    /** Clears the offset and time indexes for a rebuild and makes them active. */
     public void clear() throws IOException {
         offsets.clear();
         times.clear();
@@ -200,7 +201,7 @@ public final class SegmentIndexes {
         return times.lastEntry();
     }
 
-    /** Writes new entries to the files without waiting for the disk. */
+    /** Writes new entries to the files, without an fsync. */
     void persist() throws IOException {
         times.flush(); // First: recovery assumes that the time index covers what the offset index covers.
         offsets.flush();
@@ -208,12 +209,12 @@ public final class SegmentIndexes {
 
     void seal(long maxTimestampMs, long offsetOfMaxTimestamp) throws IOException {
         times.maybeAppend(maxTimestampMs, offsetOfMaxTimestamp);
-        persist(); // May fail, and then both are still active.
+        persist(); // If this fails, both indexes stay active.
         offsets.seal();
         times.seal();
     }
 
-    /** Waits for the disk. Any thread. */
+    /** Fsyncs the index files. Any thread. */
     public void force(FileOpener opener) throws IOException {
         for (Path file : List.of(offsets.file(), times.file())) {
             if (Files.exists(file)) {
@@ -222,7 +223,7 @@ public final class SegmentIndexes {
         }
     }
 
-    /** Makes those of a sealed segment anew where the disk did not take them. */
+    /** Rebuilds the indexes of a sealed segment after a failed fsync. */
     public void restore(SegmentFile records) {
         content.restore(() -> rebuild(records));
     }

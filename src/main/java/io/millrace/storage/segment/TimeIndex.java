@@ -8,12 +8,13 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sparse index of a segment: timestamp to offset. Entry: timestamp 8, relative offset 4. An entry (t, o) says that no
- * record up to offset o has a timestamp above t; timestamps rise, offsets do not fall.
+ * The sparse index from timestamps to offsets in a segment. An entry is an 8-byte timestamp and a 4-byte relative
+ * offset. Entry (t, o) means that no record up to offset o has a timestamp above t. Timestamps increase, and offsets
+ * never decrease.
  *
- * <p>Changed by the partition's owner; {@link #lookup} is for any thread, because entries are published as immutable
- * snapshots. The file has no checksum: a looked-up entry is a hint where to start scanning.
- * An index is <em>active</em> (appendable, never preallocated) or <em>sealed</em> (its file is checked by the first lookup).
+ * <p>Modified by the partition's owner. Any thread may call {@link #lookup}, because entries are published as immutable
+ * snapshots. The file has no checksum, so an entry is only a hint for where to start scanning. An index is either
+ * <em>active</em> (appendable, never preallocated) or <em>sealed</em> (its file is checked by the first lookup).
  */
 public final class TimeIndex {
     private static final IndexEntries.Layout LAYOUT = new IndexEntries.Layout(
@@ -21,7 +22,7 @@ public final class TimeIndex {
             (previousMs, previousOffset, timestampMs, offset) ->
                     timestampMs > previousMs && offset >= Math.max(previousOffset, 0));
 
-    /** No record up to {@code offset} is younger than {@code timestampMs}. */
+    /** No record up to {@code offset} has a timestamp above {@code timestampMs}. */
     public record Entry(long timestampMs, long offset) {}
 
     private final IndexEntries entries;
@@ -34,12 +35,12 @@ public final class TimeIndex {
         this.maxCount = Math.max(maxBytes / LAYOUT.entryBytes(), 2);
     }
 
-    /** An empty active index; the file is made by the first {@link #flush}. */
+    /** Creates an empty active index. The first {@link #flush} creates the file. */
     static TimeIndex create(Path file, long baseOffset, int maxBytes) {
         return new TimeIndex(IndexEntries.create(file, LAYOUT), baseOffset, maxBytes);
     }
 
-    /** A sealed index over an existing file, of which nothing is read yet. */
+    /** Opens a sealed index over an existing file, without reading it. */
     static TimeIndex open(Path file, long baseOffset, int maxBytes) {
         return new TimeIndex(IndexEntries.open(file, LAYOUT), baseOffset, maxBytes);
     }
@@ -50,7 +51,7 @@ public final class TimeIndex {
                 : new Entry(found.key(), baseOffset + found.value());
     }
 
-    /** Reads the file and says why it cannot be trusted (missing, cut, not rising); then the caller rebuilds it. */
+    /** Reads the file and returns why it must be rebuilt (missing, truncated, out of order), if it must. */
     Optional<String> damage() throws IOException {
         return entries.damage();
     }
@@ -65,12 +66,12 @@ public final class TimeIndex {
         entries.activate();
     }
 
-    /** Forgets all entries, to be rebuilt; active afterwards. */
+    /** Removes all entries for a rebuild and makes the index active. */
     void clear() throws IOException {
         entries.clear();
     }
 
-    /** Active only: adds the entry unless its timestamp is not above the last one (then nothing new is known). */
+    /** Active only: adds the entry if its timestamp is above the last one. */
     void maybeAppend(long timestampMs, long offset) throws IOException {
         if (timestampMs <= entries.lastKey(RecordBatch.NO_TIMESTAMP)) {
             return;
@@ -84,7 +85,7 @@ public final class TimeIndex {
         entries.append(timestampMs, (int) relativeOffset);
     }
 
-    /** One entry is always left for the one that a roll writes. */
+    /** One slot is always reserved for the entry that a roll writes. */
     boolean isFull() throws IOException {
         return entries.count() >= maxCount - 1;
     }
@@ -103,17 +104,17 @@ public final class TimeIndex {
         return entry(entries.search(IndexEntries.Field.KEY, timestampMs).last());
     }
 
-    /** Active only: drops entries at and behind {@code offsetExclusive}. */
+    /** Active only: drops the entries at and after {@code offsetExclusive}. */
     void truncateTo(long offsetExclusive) throws IOException {
         entries.truncateAbove(IndexEntries.Field.VALUE, offsetExclusive - 1 - baseOffset);
     }
 
-    /** Writes new entries to the file, which exists afterwards; does not wait for the disk. */
+    /** Writes new entries to the file, creating it if necessary. Does not fsync. */
     void flush() throws IOException {
         entries.flush();
     }
 
-    /** Flushes and lets the memory go. */
+    /** Flushes and releases the memory. */
     void seal() throws IOException {
         entries.seal();
     }
@@ -122,7 +123,7 @@ public final class TimeIndex {
         return entries.file();
     }
 
-    /** Renames the file, which need not exist; lookups go on. */
+    /** Renames the file, which need not exist. Concurrent lookups keep working. */
     void renameTo(Path target) throws IOException {
         entries.renameTo(target);
     }

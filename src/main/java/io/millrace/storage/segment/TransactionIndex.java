@@ -35,12 +35,12 @@ public final class TransactionIndex {
 
     private final long baseOffset;
     private volatile Path file;
-    /** Null until first asked for. */
+    /** Loaded lazily. */
     private final AtomicReference<@Nullable Entries> known = new AtomicReference<>();
 
     private final ForcedContent content = new ForcedContent();
 
-    /** The entries that the disk has, as far as they were forced from here. */
+    /** The entries that this object has fsynced. */
     private volatile @Nullable Entries forced;
 
     private TransactionIndex(Path file, long baseOffset) {
@@ -118,25 +118,25 @@ public final class TransactionIndex {
     }
 
     /**
-     * What one index knows of a range.
+     * The result of searching one index for an offset range.
      *
-     * @param complete true when later segments cannot add to {@code transactions}
+     * @param complete true if later segments cannot add to {@code transactions}
      */
     public record Search(List<AbortedTransaction> transactions, boolean complete) {}
 
-    /** Over a file that may be missing; reads nothing yet. */
+    /** Opens an index whose file may be missing, without reading it. */
     static TransactionIndex open(Path file, long baseOffset) {
         return new TransactionIndex(file, baseOffset);
     }
 
-    /** For a segment that has just been made: looks for no file. */
+    /** Creates the index of a new segment, without checking for a file. */
     static TransactionIndex create(Path file, long baseOffset) {
         TransactionIndex index = new TransactionIndex(file, baseOffset);
         index.known.set(Entries.NONE);
         return index;
     }
 
-    /** Reads the file and says why it cannot be trusted; a missing one is sound. */
+    /** Reads the file and returns why it is corrupt, if it is. A missing file is valid. */
     public Optional<String> damage() throws IOException {
         if (!Files.exists(file)) {
             return Optional.empty();
@@ -172,7 +172,7 @@ public final class TransactionIndex {
         return Objects.requireNonNullElse(known.compareAndExchange(null, loaded), loaded);
     }
 
-    /** Written to the file at once; an entry that could not be written is not there. */
+    /** Writes an entry to the file immediately. If the write fails, the entry is not added. */
     public void append(AbortedTransaction transaction) throws IOException {
         Entries before = entries();
         Invariants.check(
@@ -227,7 +227,7 @@ public final class TransactionIndex {
                 found.add(entry);
             }
             if (entry.lastStableOffset() >= toOffset) {
-                return new Search(found, true); // All that ended later also began later.
+                return new Search(found, true); // Every transaction that ended later also started after the range.
             }
         }
         return new Search(found, false);
@@ -238,7 +238,7 @@ public final class TransactionIndex {
         return search(0, Long.MAX_VALUE).transactions();
     }
 
-    /** Drops transactions whose markers are at and behind {@code offsetExclusive}. */
+    /** Drops the transactions whose markers are at or after {@code offsetExclusive}. */
     public void truncateTo(long offsetExclusive) throws IOException {
         Entries before = entries();
         if (before.count == 0 || before.at(before.count - 1).lastOffset() < offsetExclusive) {
@@ -260,7 +260,7 @@ public final class TransactionIndex {
         Files.deleteIfExists(file);
     }
 
-    /** Waits until the entries are on the disk. Any thread. */
+    /** Fsyncs the entries. Any thread. */
     public void force(FileOpener opener) throws IOException {
         Entries now = known.get();
         if (now != null && now.count > 0 && now != forced) {
@@ -297,7 +297,7 @@ public final class TransactionIndex {
         return now == null ? 0 : now.count - now.first;
     }
 
-    /** Writes the entries again where the disk did not take them. */
+    /** Rewrites the entries after a failed fsync. */
     public void restore() {
         content.restore(() -> {
             Entries entries = entries();

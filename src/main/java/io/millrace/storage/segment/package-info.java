@@ -1,6 +1,6 @@
 /**
- * The segments of a log: a file of records with its offset, time and transaction index, and the rules by which it is
- * sealed or removed. May use common, config, record and storage.file.
+ * Log segments: the log file, its offset, time and transaction indexes, and the roll and retention policies. May use
+ * common, config, record and storage.file.
  */
 @NullMarked
 package io.millrace.storage.segment;

@@ -4,18 +4,18 @@ import io.millrace.record.RecordBatch;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/** Goes through whole batches, one after the other, and looks at the checksum of each. Confined to one thread. */
+/** Iterates over complete batches and verifies the checksum of each. Confined to one thread. */
 final class BatchScan {
     private static final int WINDOW_BYTES = 1 << 20;
 
     private final RecordBatch batch = new RecordBatch();
 
-    /** Takes a batch with its bytes, which are only lent. */
+    /** Receives a batch and its bytes, which are valid only during the call. */
     interface Visitor {
         void visit(RecordBatch batch, long position, ByteBuffer bytes);
     }
 
-    /** Fills a buffer from a position on, as far as there is something. */
+    /** Reads from a position until the buffer is full or the data ends. */
     interface Source {
         void read(ByteBuffer destination, long position) throws IOException;
     }
@@ -23,8 +23,8 @@ final class BatchScan {
     /**
      * Visits every batch from {@code position} to {@code end}.
      *
-     * @param what names the bytes in sentences
-     * @throws IOException they are damaged or cannot be read
+     * @param what describes the data in error messages
+     * @throws IOException if the data is corrupt or unreadable
      */
     void run(Source source, long position, long end, String what, Visitor visitor) throws IOException {
         ByteBuffer window =
@@ -42,7 +42,7 @@ final class BatchScan {
         }
     }
 
-    /** Visits every batch of bytes that are in memory. */
+    /** Visits every batch in a buffer. */
     void run(ByteBuffer bytes, String what, Visitor visitor) throws IOException {
         int used = visitAll(bytes, 0, what, visitor);
         if (used < bytes.limit()) {

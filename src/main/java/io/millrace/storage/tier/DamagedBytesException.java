@@ -2,7 +2,7 @@ package io.millrace.storage.tier;
 
 import java.io.IOException;
 
-/** Bytes that are not the batches that were written; with a clause that says where. */
+/** Thrown when record batch data is corrupt. The message is a fragment that says where. */
 public final class DamagedBytesException extends IOException {
     private static final long serialVersionUID = 1L;
 

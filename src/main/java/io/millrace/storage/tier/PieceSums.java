@@ -5,14 +5,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.zip.CRC32C;
 
-/** Checksums of the pieces in which bytes are sent, taken while the bytes go by. Confined to one thread. */
+/** Computes the checksum of each part of an upload as the bytes are streamed. Confined to one thread. */
 public final class PieceSums {
     private final long pieceBytes;
     private final List<Piece> whole = new ArrayList<>();
     private final CRC32C crc = new CRC32C();
     private long sizeBytes;
 
-    /** A run of bytes with its CRC32C. Immutable. */
+    /** The size and CRC32C of one part. Immutable. */
     public record Piece(long sizeBytes, int crc) {}
 
     PieceSums(long pieceBytes) {
@@ -38,7 +38,7 @@ public final class PieceSums {
         sizeBytes = 0;
     }
 
-    /** All pieces, with {@code tail} as the end of the last one. To be called once. */
+    /** Returns all parts, with {@code tail} appended to the last one. Call only once. */
     public List<Piece> finish(byte[] tail) {
         add(ByteBuffer.wrap(tail));
         if (sizeBytes > 0) {

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.zip.CRC32C;
 
 /**
- * Records of a full segment that are to be copied to the object store, looked through: every batch is whole. Holds the file until it is
+ * The records of a sealed segment, verified and ready for upload to tiered storage. Holds a reference to the file until
  * closed. Confined to one thread at a time.
  */
 public final class SegmentCopy implements AutoCloseable {
@@ -51,8 +51,8 @@ public final class SegmentCopy implements AutoCloseable {
     }
 
     /**
-     * The next full segment from an offset on, as far as it is not copied; empty when there is none wholly below {@code belowOffset}.
-     * Any thread that may wait for the disk.
+     * Returns the part of the next sealed segment, from an offset on, that is not uploaded yet. Returns empty if no
+     * segment is entirely below {@code belowOffset}. Any thread; blocks on disk I/O.
      */
     public static Optional<SegmentCopy> next(PartitionLog log, long fromOffset, long belowOffset, long pieceBytes)
             throws IOException {
@@ -134,7 +134,7 @@ public final class SegmentCopy implements AutoCloseable {
         return file.path();
     }
 
-    /** Where the records begin in the file; they go on to its end. */
+    /** Returns the file position of the records, which extend to the end of the file. */
     public int position() {
         return position;
     }
@@ -155,12 +155,12 @@ public final class SegmentCopy implements AutoCloseable {
         return lastEpoch;
     }
 
-    /** With positions from the beginning of the records. */
+    /** Returns the chunks, with positions relative to the start of the records. */
     public List<Chunk> chunks() {
         return List.copyOf(chunks);
     }
 
-    /** All aborted transactions with records here. */
+    /** Returns the aborted transactions that have records in this range. */
     public List<AbortedTransaction> aborted() {
         return aborted;
     }

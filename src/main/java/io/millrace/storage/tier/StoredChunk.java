@@ -18,11 +18,11 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
- * Batches that were read from the object store, in a file of their own, from which they go to readers like others. Thread-safe because it
- * does not change; its file is deleted once the last reader has let go.
+ * Batches that were downloaded from tiered storage into a cache file, from which they are served like local ones.
+ * Thread-safe because it is immutable. The file stays readable until the last reader releases it.
  */
 public final class StoredChunk {
-    /** Java keeps a copy outside the heap of the largest buffer that a thread writes from the heap. */
+    /** The JDK caches a direct buffer per thread, as large as the largest heap buffer that the thread has written. */
     private static final int PIECE_BYTES = 256 << 10;
 
     private final SegmentFile file;
@@ -39,11 +39,11 @@ public final class StoredChunk {
     }
 
     /**
-     * Looks at every batch and writes them to a file; blocks.
+     * Verifies every batch and writes them to a file. Blocks.
      *
-     * @param what names the bytes in sentences
-     * @throws DamagedBytesException the bytes are no whole batches as they were written
-     * @throws IOException the disk does not take them
+     * @param what describes the data in error messages
+     * @throws DamagedBytesException if the batches are incomplete or corrupt
+     * @throws IOException if the write fails
      */
     static StoredChunk write(OpenFiles files, Path path, ByteBuffer bytes, String what) throws IOException {
         long[][] last = {new long[64]};
@@ -76,14 +76,14 @@ public final class StoredChunk {
         return file.sizeBytes();
     }
 
-    /** Offset behind the last record. */
+    /** Returns the offset after the last record. */
     public long endOffset() {
         return lastOffsets[lastOffsets.length - 1] + 1;
     }
 
     /**
-     * Whole batches from the one with an offset on; one at least where {@code minOneBatch}. Empty when the chunk was let go, or nothing
-     * fits.
+     * Reads complete batches, starting with the one that contains an offset, and at least one if {@code minOneBatch} is
+     * set. Returns empty if the chunk was released or no batch fits.
      */
     public Optional<RecordSlice> read(long offset, int maxBytes, boolean minOneBatch) {
         int first = indexOf(offset);
@@ -109,7 +109,7 @@ public final class StoredChunk {
         return found >= 0 ? found : -found - 1;
     }
 
-    /** First offset behind what a slice from here holds, at least. */
+    /** Returns an exclusive upper bound on the offsets in a slice of this chunk. */
     public long endOf(RecordSlice slice) {
         if (!(slice instanceof FileSlice run)) {
             return endOffset();
@@ -119,7 +119,7 @@ public final class StoredChunk {
         return behind == 0 ? lastOffsets[0] : lastOffsets[Math.min(behind, lastOffsets.length) - 1] + 1;
     }
 
-    /** Leader epoch of the batch with an offset; empty when the chunk was let go. Blocks. */
+    /** Returns the leader epoch of the batch that contains an offset, or empty if the chunk was released. Blocks. */
     public OptionalInt epochAt(long offset) throws IOException {
         int index = indexOf(offset);
         if (index == lastOffsets.length || !file.retain()) {
@@ -134,7 +134,7 @@ public final class StoredChunk {
         }
     }
 
-    /** The first record from an offset on that has a time or a later one; blocks. */
+    /** Returns the first record from an offset on whose timestamp is at or after {@code timestampMs}. Blocks. */
     public Optional<TimestampOffset> since(long timestampMs, long fromOffset) throws IOException {
         if (!file.retain()) {
             return Optional.empty();
@@ -170,7 +170,7 @@ public final class StoredChunk {
         }
     }
 
-    /** Deletes the file; whoever reads it keeps it until the end. */
+    /** Deletes the file. Current readers can finish. */
     public void delete() throws IOException {
         file.detach();
         Files.deleteIfExists(file.path());
