@@ -5,12 +5,14 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * A node and where clients reach it. Immutable.
+ * A registered broker and its endpoints. Immutable.
  *
- * @param incarnation made anew at each start of the node's process
- * @param brokerEpoch raised with every registration; a follower of an older one must not enter an in-sync set (KIP-903)
- * @param state whether it may lead, and count as in sync
- * @param draining to be taken out of the cluster: gets no new replicas, and gives away those it has
+ * @param incarnation generated each time the broker process starts
+ * @param brokerEpoch incremented on every registration; a follower with a stale broker epoch must not join an ISR
+ *     (KIP-903)
+ * @param state determines whether the broker may lead partitions and be in an ISR
+ * @param draining whether the broker is being decommissioned: it gets no new replicas, and its existing ones are
+ *     reassigned
  */
 public record BrokerRegistration(
         int nodeId,
@@ -20,21 +22,29 @@ public record BrokerRegistration(
         Optional<String> rack,
         State state,
         boolean draining) {
-    /** Incarnation of a node that is alone and need not be told from another one of its number. */
+    /**
+     * Incarnation of a standalone broker, which need not be distinguished from another process with the same node ID.
+     */
     public static final UUID ALONE = new UUID(0, 0);
 
-    /** Incarnation of a node that came back with its cluster from an object store and has not started since: its old disks are lost. */
+    /**
+     * Incarnation of a broker whose cluster was restored from remote storage and that has not started since. Its old
+     * disks are lost.
+     */
     public static final UUID RESTORED = new UUID(0, 1);
 
-    /** What a node is good for. */
+    /** The lifecycle state of a broker. */
     public enum State {
-        /** Registered and not ready yet; otherwise as fenced. */
+        /** Registered but not ready yet. Otherwise treated as fenced. */
         STARTING,
-        /** Lost, or ready and not seen by the controller yet: leads nothing, leaves in-sync sets that have others in them. */
+        /**
+         * Down, or ready but not yet seen by the controller. Leads no partitions and leaves every ISR that has other
+         * members.
+         */
         FENCED,
-        /** May lead and may be in sync. */
+        /** Eligible for leadership and ISR membership. */
         ACTIVE,
-        /** Stops soon: alive, but leads nothing and leaves the in-sync sets. */
+        /** In controlled shutdown: alive, but leads no partitions and leaves the ISRs. */
         STOPPING
     }
 
@@ -42,40 +52,40 @@ public record BrokerRegistration(
         endpoints = List.copyOf(endpoints);
     }
 
-    /** A standalone node: always active. */
+    /** Creates the registration of a standalone broker, which is always active. */
     public BrokerRegistration(int nodeId, List<Endpoint> endpoints, Optional<String> rack) {
         this(nodeId, ALONE, 0, endpoints, rack, State.ACTIVE, false);
     }
 
-    /** Whether it may lead partitions and be in their in-sync sets. */
+    /** Returns whether the broker is eligible for leadership and ISR membership. */
     public boolean active() {
         return state == State.ACTIVE;
     }
 
-    /** Whether clients find it working. */
+    /** Returns whether the broker is available to clients. */
     public boolean reachable() {
         return state == State.ACTIVE || state == State.STOPPING;
     }
 
-    /** This registration in another state. */
+    /** Returns a copy with the given state. */
     public BrokerRegistration in(State changed) {
         return new BrokerRegistration(nodeId, incarnation, brokerEpoch, endpoints, rack, changed, draining);
     }
 
-    /** This registration, as a restore leaves it. */
+    /** Returns this registration as it is after a cluster restore. */
     public BrokerRegistration restored() {
         return new BrokerRegistration(nodeId, RESTORED, brokerEpoch, endpoints, rack, state, draining);
     }
 
-    /** This registration, to be drained or not. */
+    /** Returns a copy with the given draining flag. */
     public BrokerRegistration draining(boolean changed) {
         return new BrokerRegistration(nodeId, incarnation, brokerEpoch, endpoints, rack, state, changed);
     }
 
     /**
-     * One listener of a node.
+     * One listener of a broker.
      *
-     * @param host advertised host; empty means: answer with the host on which the client reached the node
+     * @param host the advertised host; if empty, responses carry the host that the client connected to
      */
     public record Endpoint(String listener, String host, int port) {}
 }

@@ -4,12 +4,13 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * Kinds of {@link MetadataChange} by their numbers, which only grow: a version that follows one follows all below it. In a cluster a
- * change is made only once all nodes follow its kind, see {@link ClusterState#level}. A new kind is a constant here, named by the
- * change's {@link MetadataChange#kind}, and bytes in the journal's codec.
+ * The kinds of {@link MetadataChange}, ordered by feature level. Levels only grow, and a version that supports one
+ * level supports all lower ones. A cluster accepts a change only once all brokers support its kind; see {@link
+ * ClusterState#level}. To add a kind, add a constant here, return it from the change's {@link MetadataChange#kind}, and
+ * extend the metadata log codec.
  */
 public enum ChangeKind {
-    /** The highest of those that every version with the promise to be upgraded follows. */
+    /** The baseline: the highest level supported by every version for which upgrades are guaranteed. */
     FIRST(19, "Topics and settings"),
     KAFKA_TAKEN_OVER(20, "What a Kafka has left"),
     USER(21, "Users"),
@@ -25,17 +26,17 @@ public enum ChangeKind {
     MIRROR_LINK_END(31, "Links to other clusters"),
     MIRROR_TOPIC(32, "Mirrors of topics"),
     TIER(40, "What is in the object store"),
-    /** No change: nodes that follow so far know the records of streams groups. */
+    /** Has no metadata change. Brokers at this level understand streams group records. */
     STREAMS_GROUPS(45, "Streams groups"),
     SHELVED_TOPIC(50, "Deleted topics that can come back"),
-    /** No change: nodes that follow so far tell a leader whether they follow it. */
+    /** Has no metadata change. Brokers at this level confirm to a leader whether they follow it. */
     TERM_CHECKS(55, "Checks of a leader's term"),
-    /** A link together with its {@link MirrorOptions}. */
+    /** A mirror link together with its {@link MirrorOptions}. */
     MIRROR_LINK_OPTIONS(60, "The pause, throttle and ACL sync of a mirror link"),
-    /** No change: nodes at this level restore from backup bundles. */
+    /** Has no metadata change. Brokers at this level can restore from backup bundles. */
     BACKUP_BUNDLES(65, "Backups in bundles");
 
-    /** How far this version follows. */
+    /** The highest feature level that this version supports. */
     public static final int HIGHEST = values()[values().length - 1].number;
 
     private final int number;
@@ -46,7 +47,7 @@ public enum ChangeKind {
         this.subject = subject;
     }
 
-    /** The kind of a number; empty for one that only newer versions know, and for those that all follow. */
+    /** Returns the kind with this number; empty if only newer versions know it, or if all versions support it. */
     public static Optional<ChangeKind> numbered(int number) {
         return Arrays.stream(values()).filter(kind -> kind.number == number).findFirst();
     }
@@ -55,7 +56,7 @@ public enum ChangeKind {
         return number;
     }
 
-    /** What such changes are about, for the beginning of a sentence: they "cannot be changed". */
+    /** Returns what changes of this kind affect, as the subject of a sentence such as "... cannot be changed". */
     public String subject() {
         return subject;
     }

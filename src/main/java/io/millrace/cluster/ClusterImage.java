@@ -8,14 +8,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Everything this node knows of the cluster at one moment. Immutable: a change makes a new image, and readers of the old
- * one are not disturbed.
+ * An immutable snapshot of the cluster metadata as this broker sees it. A change produces a new image, so readers of
+ * the old one are unaffected.
  *
- * @param version raised with every change
- * @param dynamicConfigs of nodes and groups; those of topics are in their registrations
- * @param security who may log in
- * @param mirrors what comes from other clusters
- * @param tiers what is in the object store, also of topics that were deleted until their objects are
+ * @param version incremented on every change
+ * @param dynamicConfigs broker and group configs; topic configs are in the topic registrations
+ * @param security credentials, ACLs, quotas and delegation tokens
+ * @param mirrors the links to other clusters and their mirror topics
+ * @param tiers what each partition has in remote storage; includes deleted topics until their objects are deleted
  */
 public record ClusterImage(
         String clusterId,
@@ -31,7 +31,7 @@ public record ClusterImage(
     /** Key of the cluster-wide dynamic default in {@link DynamicConfigs#brokers}. */
     public static final int CLUSTER_DEFAULT = -1;
 
-    /** A cluster without mirrors. */
+    /** Creates an image without mirrors. */
     public ClusterImage(
             String clusterId,
             long version,
@@ -54,7 +54,7 @@ public record ClusterImage(
                 PersistentMap.empty());
     }
 
-    /** A cluster without users. */
+    /** Creates an image without users. */
     public ClusterImage(
             String clusterId,
             long version,
@@ -66,7 +66,7 @@ public record ClusterImage(
         this(clusterId, version, controllerId, brokers, topicsByName, topicsById, dynamicConfigs, SecurityImage.NONE);
     }
 
-    /** The same without the topics that a caller may not see. */
+    /** Returns this image without the topics that the caller is not authorized to see. */
     public ClusterImage seenBy(Access access) {
         return access == Access.EVERYTHING
                 ? this
@@ -83,21 +83,25 @@ public record ClusterImage(
                         tiers);
     }
 
-    /** Nodes that clients can be sent to, in any order: those that were not lost and have not yet to become ready. */
+    /**
+     * Returns the brokers that clients can be directed to, in no particular order: those that are neither down nor
+     * still starting.
+     */
     public List<BrokerRegistration> reachableBrokers() {
         return brokers.values().stream().filter(BrokerRegistration::reachable).toList();
     }
 
     /**
-     * The nodes that one of them names to clients. One that is not active itself names all, for they may be starting as it is: librdkafka
-     * forgets every node that an answer leaves out, and after one without any it has nobody to ask ever again.
+     * Returns the brokers that the given broker lists in its responses. A broker that is not active itself lists all
+     * brokers, since they may be starting too. librdkafka forgets every broker that a response omits, and never
+     * recovers from an empty list.
      */
     public List<BrokerRegistration> brokersNamedBy(int nodeId) {
         BrokerRegistration own = brokers.get(nodeId);
         return own == null || own.reachable() ? reachableBrokers() : List.copyOf(brokers.values());
     }
 
-    /** Replicas of a partition that are on nodes that cannot be reached. */
+    /** Returns the partition's replicas that are on unreachable brokers. */
     public List<Integer> offlineReplicas(PartitionRegistration partition) {
         return partition.replicas().stream()
                 .filter(node -> {
@@ -107,7 +111,7 @@ public record ClusterImage(
                 .toList();
     }
 
-    /** What of a partition is in the object store. */
+    /** Returns what the partition has in remote storage. */
     public Optional<TierMark> tier(TopicId topicId, int partition) {
         return Optional.ofNullable(tiers.get(new TierKey(topicId, partition)));
     }

@@ -42,16 +42,17 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * All the metadata there is: the image that everybody reads, and what only the controller needs. Immutable.
+ * The complete cluster metadata: the published image plus the state that only the controller needs. Immutable.
  *
- * @param controllerEpoch raised with every controller; 0 on a standalone node, which elects none
- * @param deletedTopics topics whose logs may still be on some disk and must not be taken for topics again, with the nodes
+ * @param controllerEpoch incremented on every controller election; 0 on a standalone broker, which holds none
+ * @param deletedTopics deleted topics whose logs may still be on disk and must not be adopted again, with the brokers
  *     that may hold them
- * @param nextProducerId first producer id that was never given away
- * @param legacy what came along from a Kafka
- * @param level number of the highest {@link ChangeKind} that all nodes are known to follow; 0 while nobody has found out
- * @param journalsElect whether the journals elect who orders the commits
- * @param shelved deleted topics that can come back from the object store
+ * @param nextProducerId the first producer ID that has never been allocated
+ * @param legacy metadata imported from Kafka
+ * @param level the feature level: the number of the highest {@link ChangeKind} that all brokers are known to support; 0
+ *     until determined
+ * @param journalsElect whether the metadata quorum elects a leader to order commits
+ * @param shelved soft-deleted topics that can be restored from remote storage
  */
 public record ClusterState(
         ClusterImage image,
@@ -67,7 +68,7 @@ public record ClusterState(
         shelved = Map.copyOf(shelved);
     }
 
-    /** A state without deleted topics that can come back. */
+    /** Creates a state without soft-deleted topics. */
     public ClusterState(
             ClusterImage image,
             int controllerEpoch,
@@ -79,7 +80,7 @@ public record ClusterState(
         this(image, controllerEpoch, deletedTopics, nextProducerId, legacy, level, journalsElect, Map.of());
     }
 
-    /** A cluster without topics, led by the given node. */
+    /** Returns the state of a cluster without topics, with the given broker as controller. */
     public static ClusterState empty(int controllerId) {
         return new ClusterState(
                 new ClusterImage(
@@ -98,14 +99,14 @@ public record ClusterState(
                 false);
     }
 
-    /** The state after one commit: all changes in order, and the next version. */
+    /** Returns the state after one commit: applies all changes in order and increments the version. */
     public ClusterState apply(List<MetadataChange> changes) {
         ClusterStateDraft draft = new ClusterStateDraft(this);
         changes.forEach(draft::apply);
         return draft.finish(image.version() + 1);
     }
 
-    /** How many nodes were registered or removed between an earlier state and this one. */
+    /** Returns how many brokers were registered or unregistered between an earlier state and this one. */
     public long brokersMovedSince(ClusterState earlier) {
         Set<Integer> before = earlier.image().brokers().keySet();
         Set<Integer> now = image.brokers().keySet();
@@ -114,20 +115,20 @@ public record ClusterState(
     }
 
     /**
-     * Whether every node follows changes of a kind: they have reached its level, or the state holds such things already, which nobody
-     * can be a member with who does not follow them.
+     * Returns whether all brokers support this kind of change. They do if the feature level has reached it, or if the
+     * state already contains such metadata, since a broker that did not support it could not be a member.
      */
     public boolean isFollowed(ChangeKind kind) {
         return kind.number() <= Math.max(level, ChangeKind.FIRST.number())
                 || toChanges().stream().anyMatch(change -> change.kind().number() >= kind.number());
     }
 
-    /** This state under another version, for journals that begin with a snapshot. */
+    /** Returns this state with another version, for metadata logs that start with a snapshot. */
     public ClusterState at(long version) {
         return new ClusterStateDraft(this).finish(version);
     }
 
-    /** The changes that make this state out of an empty one. */
+    /** Returns the changes that rebuild this state from an empty one. */
     public List<MetadataChange> toChanges() {
         List<MetadataChange> changes = new ArrayList<>();
         changes.add(new ClusterNamed(image.clusterId()));
@@ -183,7 +184,7 @@ public record ClusterState(
         return changes;
     }
 
-    /** The same of delegation tokens. */
+    /** Returns the changes to delegation tokens relative to those imported from Kafka. */
     private List<MetadataChange> tokensSince(DelegationTokens before) {
         Map<String, DelegationToken> now = image.security().tokens().byId();
         List<MetadataChange> changes = new ArrayList<>();
@@ -198,7 +199,7 @@ public record ClusterState(
         return changes;
     }
 
-    /** The same of quotas. */
+    /** Returns the changes to quotas relative to those imported from Kafka. */
     private List<MetadataChange> quotasSince(ClientQuotas before) {
         Map<QuotaEntity, Map<QuotaKind, Double>> now = image.security().quotas().limits();
         List<MetadataChange> changes = new ArrayList<>();
@@ -213,7 +214,10 @@ public record ClusterState(
         return changes;
     }
 
-    /** Access rules that are not as a Kafka had them; without any, older versions can read what this state is made of. */
+    /**
+     * Returns the changes to ACLs relative to those imported from Kafka. If there are none, older versions can still
+     * read the snapshot.
+     */
     private List<MetadataChange> rulesSince(Map<ResourcePattern, List<AccessRule>> before) {
         Map<ResourcePattern, List<AccessRule>> now = image.security().rules().byPattern();
         List<MetadataChange> changes = new ArrayList<>();

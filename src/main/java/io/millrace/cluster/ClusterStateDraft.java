@@ -46,7 +46,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** A {@link ClusterState} in the making. Confined to the call that makes it. */
+/** A mutable builder for the next {@link ClusterState}. Confined to the call that creates it. */
 final class ClusterStateDraft {
     private String clusterId;
     private int controllerId;
@@ -66,8 +66,9 @@ final class ClusterStateDraft {
     private final Map<TopicId, ShelvedTopic> shelved;
 
     /**
-     * Partitions that take the place of others, by topic, until the topic is looked at: when a node is lost, a thousand partitions of one
-     * topic may change together, and each by itself would copy the list of all.
+     * Pending partition replacements by topic, applied when the topic is next read. A broker failure can change a
+     * thousand partitions of one topic at once, and applying each separately would copy the whole partition list every
+     * time.
      */
     private final Map<TopicId, List<PartitionRegistration>> replaced = new HashMap<>();
 
@@ -214,7 +215,7 @@ final class ClusterStateDraft {
         byId = byId.without(topic.id());
     }
 
-    /** Forgets a deleted topic with its last holder. */
+    /** Removes a holder of a deleted topic, and forgets the topic after the last one. */
     private void clear(DeletedTopicCleared cleared) {
         deleted.computeIfPresent(cleared.topicId(), (id, holders) -> {
             Set<Integer> left = new HashSet<>(holders);

@@ -5,30 +5,30 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Port to where the truth about the cluster is kept: the local journal alone for a standalone node, replicated registers
- * with journals behind them for a cluster. Owned by the controller's worker, which may block.
+ * Port to the authoritative store of cluster metadata: the local metadata log on a standalone broker, the replicated
+ * metadata log in a cluster. Owned by the controller's worker, which may block.
  *
  * <ol>
- *   <li>A commit is all or nothing, and what it returns as committed survives a crash of every node at once.
- *   <li>A commit succeeds only on the version it was decided on.
- *   <li>A commit that failed with an exception may still turn up later; whoever gets one reads {@link #state} again.
+ * <li>A commit is atomic. Once reported as committed, it survives a simultaneous crash of all brokers.
+ * <li>A commit succeeds only against the version it was computed from.
+ * <li>A commit that failed with an exception may still take effect later, so the caller must read {@link #state} again.
  * </ol>
  */
 public interface ClusterStore extends AutoCloseable {
-    /** The latest state this store knows to be durable. Any thread. */
+    /** Returns the latest state known to be durable. Callable from any thread. */
     ClusterState state();
 
     /**
-     * Has {@code listener} called whenever {@link #state} moved because another node committed, on any thread; it must
-     * not block. A store that nobody else writes to never calls it.
+     * Registers a listener that is called whenever a commit by another broker advances {@link #state}. It runs on any
+     * thread and must not block. A store with a single writer never calls it.
      */
     default void onChange(Consumer<ClusterState> listener) {}
 
     /**
-     * Makes the changes durable together.
+     * Commits the changes atomically and durably.
      *
-     * @param expectedVersion version of the image they were decided on
-     * @throws IOException when they could not be made durable; the message says where and why
+     * @param expectedVersion the version of the image that the changes were computed from
+     * @throws IOException if the changes could not be made durable; the message says where and why
      */
     CommitOutcome commit(List<MetadataChange> changes, long expectedVersion) throws IOException;
 

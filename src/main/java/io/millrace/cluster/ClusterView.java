@@ -1,23 +1,29 @@
 package io.millrace.cluster;
 
-/** The current image, for readers; thread-safe because it hands out immutable images. */
+/** Read access to the current metadata image. Thread-safe because images are immutable. */
 public interface ClusterView {
     ClusterImage image();
 
     /**
-     * The image that is committed, on which this node may be about to act only: for words about other nodes. What clients hear while
-     * a partition changes hands would send them back to where they came from otherwise.
+     * Returns the latest committed image, which this broker may not have applied yet. Use it only for information about
+     * other brokers, such as leader hints: during a leader change, the applied image would send clients back to the old
+     * leader.
      */
     default ClusterImage newestImage() {
         return image();
     }
 
-    /** Raised with every controller; 0 where none is elected. */
+    /**
+     * Returns the controller epoch, which is incremented on every controller election; 0 if no controller is elected.
+     */
     default int controllerEpoch() {
         return 0;
     }
 
-    /** Number of the highest {@link ChangeKind} that all nodes are known to follow; 0 where none has to follow another. */
+    /**
+     * Returns the feature level: the number of the highest {@link ChangeKind} that all brokers are known to support; 0
+     * if there are no other brokers to agree with.
+     */
     default int level() {
         return 0;
     }

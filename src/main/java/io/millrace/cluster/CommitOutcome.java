@@ -1,10 +1,10 @@
 package io.millrace.cluster;
 
-/** What came of a commit to the {@link ClusterStore}. Immutable. */
+/** The result of a commit to the {@link ClusterStore}. Immutable. */
 public sealed interface CommitOutcome {
-    /** The changes are durable and this is the state with them. */
+    /** The changes are durable, and {@code state} includes them. */
     record Committed(ClusterState state) implements CommitOutcome {}
 
-    /** Somebody else committed first; decide again on this state. */
+    /** Another broker committed first. Recompute the changes against {@code current}. */
     record Conflict(ClusterState current) implements CommitOutcome {}
 }

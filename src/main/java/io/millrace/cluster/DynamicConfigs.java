@@ -4,18 +4,18 @@ import io.millrace.common.PersistentMap;
 import java.util.Map;
 
 /**
- * Configs that were set at run time for something that has no registration of its own. Immutable; an owner without any has
- * no entry.
+ * Dynamic configs of resources that have no registration to hold them. Immutable. A resource without overrides has no
+ * entry.
  *
- * @param brokers by node id; {@link ClusterImage#CLUSTER_DEFAULT} for all nodes
- * @param groups by group id, whether or not there is such a group
- * @param clientMetrics subscriptions to figures of clients, by name
+ * @param brokers by node ID; {@link ClusterImage#CLUSTER_DEFAULT} applies to all brokers
+ * @param groups by group ID, whether or not the group exists
+ * @param clientMetrics client metrics subscriptions by name
  */
 public record DynamicConfigs(
         Map<Integer, Map<String, String>> brokers,
         Map<String, Map<String, String>> groups,
         Map<String, Map<String, String>> clientMetrics) {
-    /** Nothing was set. */
+    /** No dynamic configs. */
     public static final DynamicConfigs NONE = new DynamicConfigs(Map.of(), Map.of(), Map.of());
 
     public DynamicConfigs {
@@ -24,7 +24,7 @@ public record DynamicConfigs(
         clientMetrics = PersistentMap.copyOf(clientMetrics);
     }
 
-    /** Without the values: there may be passwords among them. */
+    /** Omits the values, which may include passwords. */
     @Override
     public String toString() {
         return "DynamicConfigs[brokers " + brokers.keySet() + ", groups " + groups.keySet() + ", client metrics "

@@ -4,14 +4,14 @@ import io.millrace.config.BrokerConfig;
 import io.millrace.config.TopicConfig;
 import java.util.Map;
 
-/** Settings in force under an image: what a node was started with, and what was changed at run time on top. */
+/** Resolves the effective configs for an image: the broker's static configs with the dynamic overrides on top. */
 public final class EffectiveConfigs {
     private EffectiveConfigs() {}
 
     /**
-     * Settings of a node.
+     * Returns the effective config of a broker.
      *
-     * @param startup what the node was started with
+     * @param startup the broker's static config
      */
     public static BrokerConfig ofBroker(BrokerConfig startup, ClusterImage image) {
         return startup.withDynamic(
@@ -19,7 +19,7 @@ public final class EffectiveConfigs {
                 image.dynamicConfigs().brokers().getOrDefault(startup.nodeId(), Map.of()));
     }
 
-    /** Settings of a topic on a node whose effective settings are {@code broker}. */
+    /** Returns the effective config of a topic on a broker whose effective config is {@code broker}. */
     public static TopicConfig ofTopic(BrokerConfig broker, TopicRegistration topic) {
         return TopicConfig.of(broker, topic.overrides());
     }

@@ -2,7 +2,7 @@ package io.millrace.cluster;
 
 import java.util.Set;
 
-/** Topics that the cluster keeps for itself: their records are the state of its coordinators, and its audit trail. */
+/** The internal topics, which hold coordinator state and the audit log. */
 public final class InternalTopics {
     /** State of consumer groups, in Kafka's record formats. */
     public static final String CONSUMER_OFFSETS = "__consumer_offsets";
@@ -13,13 +13,13 @@ public final class InternalTopics {
     /** State of share groups, in Kafka's record formats. */
     public static final String SHARE_GROUP_STATE = "__share_group_state";
 
-    /** Who did what, as events in JSON. */
+    /** The audit log, as JSON events. */
     public static final String AUDIT = "__millrace_audit";
 
-    /** Which files the tables of topics consist of. */
+    /** The files that make up the topics' tables. */
     public static final String TABLES = "__tables";
 
-    /** Schemas, in the records of Confluent's registry; unlike the others, clients may write it. */
+    /** Schemas, in the record format of Confluent Schema Registry. Unlike the other topics, clients may write to it. */
     public static final String SCHEMAS = "_schemas";
 
     private static final Set<String> NAMES =
@@ -27,17 +27,23 @@ public final class InternalTopics {
 
     private InternalTopics() {}
 
-    /** Whether clients must keep their hands off this topic. */
+    /** Returns whether the topic is internal and therefore off limits to clients. */
     public static boolean contains(String topic) {
         return NAMES.contains(topic);
     }
 
-    /** Whether nodes make their state from the files of this topic, so that none of it may be in the object store alone. */
+    /**
+     * Returns whether brokers rebuild state from the topic's local segments, so that no part of it may exist only in
+     * remote storage.
+     */
     public static boolean isReplayed(String topic) {
         return topic.equals(SCHEMAS) || (contains(topic) && !topic.equals(AUDIT));
     }
 
-    /** Whether every record counts: those of share groups build on each other, and events have no key. Of others, the last one of a key does. */
+    /**
+     * Returns whether the topic must keep every record instead of being compacted. Share group records build on each
+     * other, and audit events have no key.
+     */
     public static boolean keepsAll(String topic) {
         return topic.equals(SHARE_GROUP_STATE) || topic.equals(AUDIT);
     }

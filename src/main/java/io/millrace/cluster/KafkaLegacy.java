@@ -3,28 +3,31 @@ package io.millrace.cluster;
 import java.util.List;
 
 /**
- * What was taken over from a Kafka and has no place of its own in the metadata: users' SCRAM credentials, access rules, quotas,
- * delegation tokens, features, and settings that mean nothing here. It is kept for the day when it does. Besides, the names and ids
- * of the topics that this Kafka knew. Immutable.
+ * Metadata imported from Kafka that has no dedicated representation here: SCRAM credentials, ACLs, quotas, delegation
+ * tokens, features and unsupported configs. It is retained for future use, along with the names and IDs of the Kafka
+ * cluster's topics. Immutable.
  *
- * @param source which state of Kafka's metadata log this is, and behind a line break the one that this node was about to make of it;
- *     empty when nothing was ever taken over
- * @param records one for each thing that was there, without those that removed something
+ * @param source identifies the imported state of Kafka's metadata log and, after a line break, the state that this
+ *     broker was about to write to it; empty if nothing was ever imported
+ * @param records one record per live entity; removal records are omitted
  */
 public record KafkaLegacy(String source, List<KafkaRecord> records) {
-    /** Nothing was taken over. */
+    /** Nothing was imported. */
     public static final KafkaLegacy NONE = new KafkaLegacy("", List.of());
 
     public KafkaLegacy {
         records = List.copyOf(records);
     }
 
-    /** Whether all is known that a Kafka's metadata log says in this state. */
+    /** Returns whether the given state of Kafka's metadata log has already been imported in full. */
     public boolean covers(String state) {
         return source.lines().anyMatch(state::equals);
     }
 
-    /** This legacy when the log gets another state by our hands. */
+    /**
+     * Returns a copy that also covers {@code next}, the state that this broker is about to write to Kafka's metadata
+     * log.
+     */
     public KafkaLegacy alsoOf(String state, String next) {
         return new KafkaLegacy(state + '\n' + next, records);
     }

@@ -3,24 +3,24 @@ package io.millrace.cluster;
 import java.util.Map;
 
 /**
- * A record of Kafka's metadata, decoded. Immutable.
+ * A decoded Kafka metadata record. Immutable.
  *
- * @param kind Kafka's name, such as {@code AccessControlEntryRecord}
- * @param fields by Kafka's names; elements of lists by their index, such as {@code Entity.0.EntityType}. Bytes are in base64, ids
- *     as Kafka prints them, enumerations are Kafka's numbers. What is null is left out.
+ * @param kind Kafka's record name, such as {@code AccessControlEntryRecord}
+ * @param fields keyed by Kafka's field names, list elements by index, such as {@code Entity.0.EntityType}. Bytes are
+ *     base64, IDs are in Kafka's string form, and enums are Kafka's numeric codes. Null fields are omitted.
  */
 public record KafkaRecord(String kind, Map<String, String> fields) {
     public KafkaRecord {
         fields = Map.copyOf(fields);
     }
 
-    /** Without the fields: there are keys of users among them. */
+    /** Omits the fields, which may include user credentials. */
     @Override
     public String toString() {
         return kind;
     }
 
-    /** A field that is always there. */
+    /** Returns a required field. */
     public String text(String name) {
         String value = fields.get(name);
         if (value == null) {
@@ -29,7 +29,7 @@ public record KafkaRecord(String kind, Map<String, String> fields) {
         return value;
     }
 
-    /** A number that is always there. */
+    /** Returns a required numeric field. */
     public long number(String name) {
         return Long.parseLong(text(name));
     }

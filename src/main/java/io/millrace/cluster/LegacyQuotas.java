@@ -8,14 +8,14 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** Quotas that came along from a Kafka: they hold here as they did there. Stateless. */
+/** Converts client quotas imported from Kafka, which apply here unchanged. Stateless. */
 public final class LegacyQuotas {
-    /** What Kafka calls a record of a quota. */
+    /** Kafka's record name for a quota. */
     public static final String KIND = "ClientQuotaRecord";
 
     private LegacyQuotas() {}
 
-    /** The quotas. One for something, or of a kind, that a later Kafka made up is left out. */
+    /** Returns the imported quotas, skipping entity types and quota types introduced by a newer Kafka version. */
     static ClientQuotas of(KafkaLegacy legacy) {
         ClientQuotas quotas = ClientQuotas.NONE;
         for (KafkaRecord record : legacy.records(KIND)) {

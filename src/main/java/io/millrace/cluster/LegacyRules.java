@@ -10,9 +10,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Access rules that came along from a Kafka: they hold here as they did there. Stateless. */
+/** Converts ACLs imported from Kafka, which apply here unchanged. Stateless. */
 public final class LegacyRules {
-    /** What Kafka calls a record of a rule. */
+    /** Kafka's record name for an ACL. */
     public static final String KIND = "AccessControlEntryRecord";
 
     private static final int PREFIXED = 4;
@@ -20,7 +20,9 @@ public final class LegacyRules {
 
     private LegacyRules() {}
 
-    /** The rules by what they are about. One of a kind or an operation that a later Kafka made up is left out. */
+    /**
+     * Returns the imported ACLs by resource pattern, skipping types and operations introduced by a newer Kafka version.
+     */
     static Map<ResourcePattern, List<AccessRule>> of(KafkaLegacy legacy) {
         return legacy.records(KIND).stream()
                 .flatMap(record -> rule(record).stream())

@@ -7,9 +7,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Delegation tokens that came along from a Kafka: with its {@code delegation.token.secret.key} they go on counting. Stateless. */
+/**
+ * Converts delegation tokens imported from Kafka. They remain valid with the same {@code delegation.token.secret.key}.
+ * Stateless.
+ */
 public final class LegacyTokens {
-    /** What Kafka calls a record of a token. */
+    /** Kafka's record name for a delegation token. */
     public static final String KIND = "DelegationTokenRecord";
 
     private LegacyTokens() {}

@@ -8,14 +8,14 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 
-/** Users whose credentials came along from a Kafka: they log in here as they did there. Stateless. */
+/** Converts SCRAM credentials imported from Kafka, so that users authenticate here as they did there. Stateless. */
 public final class LegacyUsers {
-    /** Kafka's name for a user's credential. */
+    /** Kafka's record name for a SCRAM credential. */
     public static final String KIND = "UserScramCredentialRecord";
 
     private LegacyUsers() {}
 
-    /** The users with those of a Kafka, whose word counts where both know one. */
+    /** Returns {@code users} merged with the imported users. The imported credential wins if both have one. */
     static Users adopt(KafkaLegacy legacy, Users users) {
         Users all = users;
         for (KafkaRecord record : legacy.records(KIND)) {
@@ -31,7 +31,7 @@ public final class LegacyUsers {
         return all;
     }
 
-    /** Those of a Kafka who were deleted since. */
+    /** Returns the imported users that have since been deleted. */
     static List<String> gone(KafkaLegacy legacy, Users users) {
         return legacy.records(KIND).stream()
                 .map(record -> record.text("Name"))

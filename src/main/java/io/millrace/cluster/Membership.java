@@ -5,22 +5,25 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * Port to who is alive: the nodes that this one is connected with. A hint, not a truth: it may be late, and in a network
- * that is cut each side sees the other gone. Thread-safe in every implementation.
+ * Port to cluster membership: the brokers that this one is connected to. It is only a hint: it may lag, and in a
+ * network partition each side sees the other as down. All implementations are thread-safe.
  */
 public interface Membership {
-    /**
-     * Incarnations of the nodes that are alive as far as this one can see, by node id, the oldest one first; its own is
-     * among them.
-     */
+    /** Returns the incarnations of the live brokers by node ID, oldest member first, including this broker. */
     Map<Integer, UUID> members();
 
-    /** The highest {@link ChangeKind} that each of them follows, by number; {@link ChangeKind#FIRST} where one does not tell. */
+    /**
+     * Returns the number of the highest {@link ChangeKind} that each member supports; {@link ChangeKind#FIRST} if a
+     * member does not advertise one.
+     */
     Map<Integer, Integer> followed();
 
-    /** Nodes that have left and do not run now, as their machines say; of one that is cut off nobody says anything. Blocks for seconds. */
+    /**
+     * Returns the brokers that have left and whose hosts confirm that they are not running. An unreachable broker is
+     * not included. Blocks for seconds.
+     */
     Set<Integer> stopped();
 
-    /** Has {@code listener} called after every change, on any thread; it must not block. */
+    /** Registers a listener that is called after every membership change. It runs on any thread and must not block. */
     void onChange(Runnable listener);
 }

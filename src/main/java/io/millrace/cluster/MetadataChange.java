@@ -15,35 +15,35 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * One decided change of the cluster's metadata: what is written to journals and what images are made of. A change says
- * what is now, not how it came, so that applying it twice does no harm. Immutable.
+ * One change to the cluster metadata. Changes are written to the metadata log and replayed to build images. A change
+ * carries the resulting value rather than a delta, so applying it is idempotent. Immutable.
  */
 public sealed interface MetadataChange {
-    /** What a node must follow to be told of this. */
+    /** Returns the feature level that a broker must support to receive this change. */
     default ChangeKind kind() {
         return ChangeKind.FIRST;
     }
 
-    /** The cluster's identity, the first change of every journal. */
+    /** Sets the cluster ID. The first change in every metadata log. */
     record ClusterNamed(String clusterId) implements MetadataChange {}
 
-    /** A topic exists from now on, or is as this says. */
+    /** Creates a topic, or replaces its registration. */
     record TopicCreated(TopicRegistration topic) implements MetadataChange {}
 
-    /** A topic has these partitions behind those it had. */
+    /** Adds partitions after a topic's existing ones. */
     record PartitionsAdded(TopicId topicId, List<PartitionRegistration> partitions) implements MetadataChange {
         public PartitionsAdded {
             partitions = List.copyOf(partitions);
         }
     }
 
-    /** Leader, epochs, replicas or in-sync set of one partition are now these. */
+    /** Sets the leader, epochs, replicas and ISR of a partition. */
     record PartitionChanged(TopicId topicId, PartitionRegistration partition) implements MetadataChange {}
 
     /**
-     * A topic is gone; its id is remembered until no log directory holds it any more.
+     * Deletes a topic. Its ID is retained until no log directory holds the topic.
      *
-     * @param holders nodes that had replicas of it
+     * @param holders the brokers that had replicas of it
      */
     record TopicDeleted(TopicId topicId, List<Integer> holders) implements MetadataChange {
         public TopicDeleted {
@@ -51,40 +51,40 @@ public sealed interface MetadataChange {
         }
     }
 
-    /** A node holds a deleted topic no more. */
+    /** A broker has removed its replicas of a deleted topic. */
     record DeletedTopicCleared(TopicId topicId, int nodeId) implements MetadataChange {}
 
-    /** No log directory holds a deleted topic any more. */
+    /** No log directory holds the deleted topic any longer. */
     record DeletedTopicForgotten(TopicId topicId) implements MetadataChange {}
 
-    /** The topic's own configs are now these. */
+    /** Replaces a topic's config overrides. */
     record TopicConfigChanged(TopicId topicId, Map<String, String> overrides) implements MetadataChange {
         public TopicConfigChanged {
             overrides = Map.copyOf(overrides);
         }
     }
 
-    /** Configs set at run time for a node, or for all of them, are now these. */
+    /** Replaces the dynamic configs of a broker, or the cluster-wide defaults. */
     record BrokerConfigChanged(int nodeId, Map<String, String> overrides) implements MetadataChange {
         public BrokerConfigChanged {
             overrides = Map.copyOf(overrides);
         }
 
-        /** Without the values: there may be passwords among them. */
+        /** Omits the values, which may include passwords. */
         @Override
         public String toString() {
             return "BrokerConfigChanged[" + nodeId + ", " + overrides.keySet() + "]";
         }
     }
 
-    /** Configs set at run time for a group, which need not exist, are now these. */
+    /** Replaces the dynamic configs of a group, which need not exist. */
     record GroupConfigChanged(String groupId, Map<String, String> overrides) implements MetadataChange {
         public GroupConfigChanged {
             overrides = Map.copyOf(overrides);
         }
     }
 
-    /** A subscription to figures of clients is now this; without any configs there is none. */
+    /** Replaces a client metrics subscription. Empty configs delete it. */
     record ClientMetricsChanged(String subscription, Map<String, String> overrides) implements MetadataChange {
         public ClientMetricsChanged {
             overrides = Map.copyOf(overrides);
@@ -96,20 +96,20 @@ public sealed interface MetadataChange {
         }
     }
 
-    /** A node is part of the cluster, and this is what is known of it. */
+    /** Registers a broker, or updates its registration. */
     record BrokerRegistered(BrokerRegistration broker) implements MetadataChange {}
 
-    /** A node is no part of the cluster any more. */
+    /** Removes a broker from the cluster. */
     record BrokerUnregistered(int nodeId) implements MetadataChange {}
 
     /**
-     * A node decides from now on what nobody asked for: elections, progress of reassignments.
+     * Makes a broker the controller, which is responsible for leader elections and for advancing reassignments.
      *
-     * @param controllerEpoch raised with every controller
+     * @param controllerEpoch incremented on every controller election
      */
     record ControllerElected(int nodeId, int controllerEpoch) implements MetadataChange {}
 
-    /** These are the rules about who may do what with the resources of a pattern; there may be none. */
+    /** Replaces the ACLs of a resource pattern. The list may be empty. */
     record AccessRuled(ResourcePattern pattern, List<AccessRule> rules) implements MetadataChange {
         public AccessRuled {
             rules = List.copyOf(rules);
@@ -121,7 +121,7 @@ public sealed interface MetadataChange {
         }
     }
 
-    /** What was taken over from a Kafka and has no place of its own is now this. */
+    /** Replaces the metadata imported from Kafka that has no dedicated representation. */
     record KafkaTakenOver(KafkaLegacy legacy) implements MetadataChange {
         @Override
         public ChangeKind kind() {
@@ -129,7 +129,7 @@ public sealed interface MetadataChange {
         }
     }
 
-    /** A user has these credentials now; without any, there is no such user. */
+    /** Replaces a user's credentials. An empty list deletes the user. */
     record UserChanged(String user, List<ScramCredential> credentials) implements MetadataChange {
         public UserChanged {
             credentials = List.copyOf(credentials);
@@ -141,10 +141,10 @@ public sealed interface MetadataChange {
         }
     }
 
-    /** These logins of browsers are over before their time, and no others. */
+    /** Replaces the set of browser sessions that were revoked before their expiry. */
     record SessionsEnded(EndedSessions ended) implements MetadataChange {}
 
-    /** These users and groups have a role now; without any, there is no such role. */
+    /** Replaces the users and groups that have a role. An empty set deletes the role. */
     record RoleChanged(String role, Set<String> members) implements MetadataChange {
         public RoleChanged {
             members = Set.copyOf(members);
@@ -156,7 +156,7 @@ public sealed interface MetadataChange {
         }
     }
 
-    /** These are the quotas of an entity now; there may be none. */
+    /** Replaces the quotas of an entity. The map may be empty. */
     record QuotaChanged(QuotaEntity entity, Map<QuotaKind, Double> limits) implements MetadataChange {
         public QuotaChanged {
             limits = Map.copyOf(limits);
@@ -168,7 +168,7 @@ public sealed interface MetadataChange {
         }
     }
 
-    /** A delegation token is now this; empty for one that is gone. */
+    /** Creates or updates a delegation token, or deletes it if {@code token} is empty. */
     record TokenChanged(String id, Optional<DelegationToken> token) implements MetadataChange {
         @Override
         public ChangeKind kind() {
@@ -176,7 +176,7 @@ public sealed interface MetadataChange {
         }
     }
 
-    /** The nodes share a secret from now on. */
+    /** Sets the secret that the brokers share. */
     record SecretShared(Secret secret) implements MetadataChange {
         @Override
         public ChangeKind kind() {
@@ -184,7 +184,7 @@ public sealed interface MetadataChange {
         }
     }
 
-    /** Topics of another cluster are mirrored here from now on, or the link to it is now this. */
+    /** Creates or updates a mirror link to another cluster. */
     record MirrorLinked(MirrorLink link) implements MetadataChange {
         @Override
         public ChangeKind kind() {
@@ -194,7 +194,7 @@ public sealed interface MetadataChange {
         }
     }
 
-    /** There is no such link any more; what came by it is this cluster's own. */
+    /** Deletes a mirror link. Its topics become regular local topics. */
     record MirrorUnlinked(String name) implements MetadataChange {
         @Override
         public ChangeKind kind() {
@@ -202,7 +202,7 @@ public sealed interface MetadataChange {
         }
     }
 
-    /** A topic of another cluster is this here now. */
+    /** Sets the mirroring state of a topic. */
     record MirrorTopicChanged(TopicId topicId, MirrorTopic as) implements MetadataChange {
         @Override
         public ChangeKind kind() {
@@ -210,7 +210,7 @@ public sealed interface MetadataChange {
         }
     }
 
-    /** This is in the object store of a partition now; empty where nothing is. */
+    /** Sets what a partition has in remote storage; {@code mark} is empty if it has nothing. */
     record TierChanged(TopicId topicId, int partition, Optional<TierMark> mark) implements MetadataChange {
         @Override
         public ChangeKind kind() {
@@ -218,7 +218,7 @@ public sealed interface MetadataChange {
         }
     }
 
-    /** A deleted topic can come back as this; empty once it cannot, or has. */
+    /** Marks a deleted topic as restorable; {@code as} is empty once it has been restored or no longer can be. */
     record TopicShelved(TopicId topicId, Optional<ShelvedTopic> as) implements MetadataChange {
         @Override
         public ChangeKind kind() {
@@ -226,7 +226,7 @@ public sealed interface MetadataChange {
         }
     }
 
-    /** From here on the journals elect who orders the commits. */
+    /** Switches the metadata quorum to leader election for ordering commits. */
     record JournalsElect() implements MetadataChange {
         @Override
         public ChangeKind kind() {
@@ -234,10 +234,10 @@ public sealed interface MetadataChange {
         }
     }
 
-    /** Producer ids below this one have been given away. */
+    /** All producer IDs below {@code nextProducerId} have been allocated. */
     record ProducerIdsClaimed(long nextProducerId) implements MetadataChange {}
 
-    /** Every node of the cluster follows changes up to this kind from now on; one that does not has no place in it. */
+    /** Raises the feature level. A broker that does not support the new level cannot be part of the cluster. */
     record LevelRaised(int level) implements MetadataChange {
         @Override
         public ChangeKind kind() {

@@ -7,8 +7,9 @@ import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The {@code min.insync.replicas} in force for a topic, for those who ask it of every partition again and again: to work out all settings of
- * a topic each time would keep an event loop busy for seconds. Thread-safe because it publishes one immutable value.
+ * Resolves a topic's effective {@code min.insync.replicas} cheaply, for callers that repeatedly need it for every
+ * partition. Resolving the full topic config each time would block an event loop for seconds. Thread-safe because it
+ * publishes one immutable value.
  */
 public final class MinInsyncReplicas implements ToIntFunction<TopicRegistration> {
     private static final String KEY = "min.insync.replicas";
@@ -17,7 +18,7 @@ public final class MinInsyncReplicas implements ToIntFunction<TopicRegistration>
     private final ClusterView cluster;
     private volatile @Nullable Default known;
 
-    /** What topics have that do not set it, under some settings of the nodes. */
+    /** The default for topics without an override, and the dynamic configs that it was resolved from. */
     private record Default(DynamicConfigs under, int replicas) {}
 
     public MinInsyncReplicas(BrokerConfig startup, ClusterView cluster) {
@@ -28,7 +29,7 @@ public final class MinInsyncReplicas implements ToIntFunction<TopicRegistration>
     @Override
     public int applyAsInt(TopicRegistration topic) {
         String own = topic.overrides().get(KEY);
-        return own == null ? ofNode() : Integer.parseInt(own.trim()); // Checked when it was set.
+        return own == null ? ofNode() : Integer.parseInt(own.trim()); // Validated when it was set.
     }
 
     private int ofNode() {

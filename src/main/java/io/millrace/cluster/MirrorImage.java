@@ -9,20 +9,20 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The links to other clusters, and the topics that came by them. Immutable.
+ * The mirror links to other clusters, and the topics mirrored through them. Immutable.
  *
- * <p>A topic that was deleted here is still in it, so that it does not come again by itself.
+ * <p>A topic that was deleted locally keeps its entry, so that it is not mirrored again automatically.
  */
 public record MirrorImage(Map<String, MirrorLink> links, Map<TopicId, MirrorTopic> topics) {
     public static final MirrorImage NONE = new MirrorImage(Map.of(), PersistentMap.empty());
 
-    /** The link from which a topic gets its records now, if it is a mirror. */
+    /** Returns the link that the topic currently replicates from, if it is a mirror topic. */
     public Optional<MirrorLink> sourceOf(TopicId topic) {
         MirrorTopic known = topics.get(topic);
         return known == null || !known.follows() ? Optional.empty() : Optional.ofNullable(links.get(known.link()));
     }
 
-    /** First producer id that this cluster may give to its own producers. */
+    /** Returns the first producer ID that this cluster may allocate to its own producers. */
     public long firstProducerId() {
         return links.values().stream()
                 .map(MirrorLink::firstProducerId)

@@ -3,12 +3,12 @@ package io.millrace.cluster;
 import java.util.Map;
 
 /**
- * A way to another cluster, whose topics are mirrored here. Immutable.
+ * A link to a source cluster whose topics are mirrored here. Immutable.
  *
- * @param source settings of a Kafka client that reaches it
- * @param topics which of its topics are mirrored, also those that are made later
- * @param groups of which of its groups the positions come along
- * @param firstProducerId this cluster's own producer ids go on here, far from those in mirrored records
+ * @param source the Kafka client configs for connecting to the source
+ * @param topics the topics to mirror, including those created later
+ * @param groups the groups whose committed offsets are synced
+ * @param firstProducerId the start of this cluster's own producer ID range, far from the IDs in mirrored records
  */
 public record MirrorLink(
         String name,
@@ -17,10 +17,10 @@ public record MirrorLink(
         NameFilter groups,
         long firstProducerId,
         MirrorOptions options) {
-    /** How many producer ids from {@link #firstProducerId} on are this cluster's own. */
+    /** The size of this cluster's own producer ID range, which starts at {@link #firstProducerId}. */
     public static final long OWN_PRODUCER_IDS = 1L << 40;
 
-    /** Setting by which a topic that is a mirror says so to other clusters: the name of its link. */
+    /** The topic config that identifies a mirror topic to other clusters. Its value is the link name. */
     public static final String SETTING = "mirror.link";
 
     private static final String SERVERS = "bootstrap.servers";
@@ -29,7 +29,7 @@ public record MirrorLink(
         source = Map.copyOf(source);
     }
 
-    /** A link with the default options. */
+    /** Creates a link with the default options. */
     public MirrorLink(
             String name, Map<String, String> source, NameFilter topics, NameFilter groups, long firstProducerId) {
         this(name, source, topics, groups, firstProducerId, MirrorOptions.DEFAULT);
@@ -39,12 +39,12 @@ public record MirrorLink(
         return new MirrorLink(name, source, topics, groups, firstProducerId, changed);
     }
 
-    /** Where the source is, for people. */
+    /** Returns the source's address, for display. */
     public String address() {
         return source.getOrDefault(SERVERS, "");
     }
 
-    /** Without the settings' values: there may be passwords among them. */
+    /** Omits the config values, which may include passwords. */
     @Override
     public String toString() {
         return "MirrorLink[" + name + ", " + address() + ", " + topics + ", " + groups + "]";

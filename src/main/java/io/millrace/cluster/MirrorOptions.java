@@ -5,12 +5,12 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * How a link is operated. Immutable.
+ * The operational options of a mirror link. Immutable.
  *
- * @param paused whether records, topics, configs, committed offsets and ACLs are left as they are for now
- * @param maxBytesPerSecond throttle for all nodes together; {@link #UNTHROTTLED} for none
+ * @param paused whether mirroring of records, topics, configs, committed offsets and ACLs is paused
+ * @param maxBytesPerSecond the cluster-wide throttle; {@link #UNTHROTTLED} for none
  * @param syncsAcls whether ACLs that are created or deleted at the source are created or deleted here
- * @param sourceAcls the ACLs of the source at the last sync, to detect the ones that were revoked since
+ * @param sourceAcls the source's ACLs at the last sync, used to detect those revoked since
  */
 public record MirrorOptions(boolean paused, long maxBytesPerSecond, boolean syncsAcls, Set<AccessRule> sourceAcls) {
     public static final long UNTHROTTLED = 0;
@@ -37,7 +37,10 @@ public record MirrorOptions(boolean paused, long maxBytesPerSecond, boolean sync
         return new MirrorOptions(paused, maxBytesPerSecond, false, Set.of());
     }
 
-    /** The options after a link is created a second time: what the second request does not set stays. */
+    /**
+     * Returns the options after the link is created a second time. Options that the second request does not set are
+     * kept.
+     */
     public MirrorOptions mergedWith(MirrorOptions requested) {
         Set<AccessRule> acls = new HashSet<>(sourceAcls);
         acls.addAll(requested.sourceAcls);

@@ -1,10 +1,11 @@
 package io.millrace.cluster;
 
 /**
- * What a topic of another cluster is here. Immutable.
+ * The local state of a topic mirrored from another cluster. Immutable.
  *
- * @param link by which it came
- * @param follows whether its records still come from there, so that nobody may write it here; otherwise it became this cluster's own
+ * @param link the name of its mirror link
+ * @param follows whether it still replicates from the source and is therefore read-only; false once it has been
+ *     promoted
  */
 public record MirrorTopic(String link, boolean follows) {
     /** Promotion raises the leader epoch by this much, so that the epoch of a record shows which cluster wrote it. */
@@ -15,7 +16,7 @@ public record MirrorTopic(String link, boolean follows) {
         return leaderEpoch - EPOCH_GAP;
     }
 
-    /** Judged by the leader epoch, because the link may have been deleted since. */
+    /** Decides by the leader epoch, because the link may have been deleted since. */
     public static boolean wasPromoted(TopicRegistration topic) {
         return topic.partition(0)
                 .filter(first -> first.leaderEpoch() >= EPOCH_GAP)
@@ -23,8 +24,9 @@ public record MirrorTopic(String link, boolean follows) {
     }
 
     /**
-     * The leader epoch at which a new partition of a topic starts. After a failover both clusters can add a partition with the same number.
-     * Their epochs must differ as those of the older partitions do, or the two logs would pass for one.
+     * Returns the initial leader epoch for a new partition of a topic. After a failover, both clusters can add a
+     * partition with the same index. Their epochs must differ as those of the older partitions do, or the two logs
+     * would be mistaken for the same one.
      */
     public static int firstEpochOfNewPartition(TopicRegistration topic) {
         int highest = topic.partitions().stream()

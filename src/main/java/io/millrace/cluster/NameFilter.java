@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Which names are meant: those that one of the wanted patterns fits and none of the unwanted ones. In a pattern {@code *} stands for any
+ * Selects the names that match an include pattern and no exclude pattern. In a pattern, {@code *} matches any
  * characters. Immutable.
  */
 public record NameFilter(List<String> wanted, List<String> unwanted) {
-    /** Every name. */
+    /** Matches every name. */
     public static final NameFilter ALL = new NameFilter(List.of("*"), List.of());
 
     public NameFilter {
@@ -21,12 +21,12 @@ public record NameFilter(List<String> wanted, List<String> unwanted) {
                 && unwanted.stream().noneMatch(pattern -> fits(pattern, name));
     }
 
-    /** A wanted name that is no pattern, and so must exist. */
+    /** Returns the included names that have no wildcard and therefore must exist. */
     public List<String> exactNames() {
         return wanted.stream().filter(pattern -> pattern.indexOf('*') < 0).toList();
     }
 
-    /** Why these cannot be patterns; empty when they can. */
+    /** Returns the validation error; empty if the patterns are valid. */
     public Optional<String> complaint() {
         if (wanted.isEmpty()) {
             return Optional.of("No name is wanted: give at least one, or * for all.");
@@ -36,7 +36,10 @@ public record NameFilter(List<String> wanted, List<String> unwanted) {
                 : Optional.empty();
     }
 
-    /** Whether the parts between the stars follow each other in the name; each is looked for as early as possible. */
+    /**
+     * Returns whether the parts between the wildcards occur in the name in order. Each is matched at its earliest
+     * position.
+     */
     private static boolean fits(String pattern, String name) {
         int star = pattern.indexOf('*');
         if (star < 0) {

@@ -6,17 +6,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One partition as the cluster knows it. Immutable.
+ * The metadata of one partition. Immutable.
  *
- * <p>Invariants: the leader is in the in-sync set, or there is none; the in-sync set is part of the replicas and never
- * empty, so that the last replica that was in sync is remembered while it is away.
+ * <p>Invariants: the leader, if there is one, is in the ISR. The ISR is a subset of the replicas and is never empty, so
+ * the last in-sync replica is remembered while it is down.
  *
- * @param leader node id, or {@link #NO_LEADER}
- * @param leaderEpoch raised with every change of leader; stamped in batches
- * @param partitionEpoch raised with every change of this registration; compare-and-set on it
- * @param replicas node ids, preferred leader first; during a reassignment those that leave are at the end
- * @param adding replicas that a reassignment brings
- * @param removing replicas that leave once those it brings are in sync
+ * @param leader the leader's node ID, or {@link #NO_LEADER}
+ * @param leaderEpoch incremented on every leader change; written into record batches
+ * @param partitionEpoch incremented on every change to this registration; used for compare-and-set
+ * @param replicas node IDs, preferred leader first; during a reassignment, the replicas being removed come last
+ * @param adding the replicas that a reassignment is adding
+ * @param removing the replicas to remove once the added ones are in sync
  */
 public record PartitionRegistration(
         int partition,
@@ -36,7 +36,7 @@ public record PartitionRegistration(
         removing = List.copyOf(removing);
     }
 
-    /** A partition that is not being reassigned. */
+    /** Creates a partition with no reassignment in progress. */
     public PartitionRegistration(
             int partition, int leader, int leaderEpoch, int partitionEpoch, List<Integer> replicas, List<Integer> isr) {
         this(partition, leader, leaderEpoch, partitionEpoch, replicas, isr, List.of(), List.of());
@@ -47,14 +47,14 @@ public record PartitionRegistration(
     }
 
     /**
-     * How many replicas must be in sync for acks=all: what {@code min.insync.replicas} says, but never more than there are. As in
-     * Kafka, a topic with fewer replicas than its setting can be written.
+     * Returns the ISR size required for acks=all: {@code min.insync.replicas}, capped at the replication factor. As in
+     * Kafka, a topic with fewer replicas than that config remains writable.
      */
     public int requiredInSync(int minInsyncReplicas) {
         return Math.min(minInsyncReplicas, replicas.size());
     }
 
-    /** Why nobody can use this partition; empty while it has a leader. */
+    /** Returns the error for a partition without a leader; empty if it has one. */
     public Optional<Refusal> withoutLeader(String topic) {
         return hasLeader()
                 ? Optional.empty()
@@ -64,24 +64,24 @@ public record PartitionRegistration(
                                 + ": none of its in-sync replicas " + isr + " is there; start one of these nodes"));
     }
 
-    /** Whether replicas are on their way. */
+    /** Returns whether a reassignment is in progress. */
     public boolean reassigning() {
         return !adding.isEmpty() || !removing.isEmpty();
     }
 
-    /** Replicas that will be there when the reassignment is done, preferred leader first. */
+    /** Returns the replicas after the reassignment completes, preferred leader first. */
     public List<Integer> targetReplicas() {
         return replicas.stream().filter(node -> !removing.contains(node)).toList();
     }
 
-    /** This partition under its leader with another in-sync set. */
+    /** Returns a copy with the same leader and the given ISR. */
     public PartitionRegistration withIsr(List<Integer> changed) {
         Invariants.check(!changed.isEmpty(), "the in-sync set of partition %d would be empty", partition);
         return new PartitionRegistration(
                 partition, leader, leaderEpoch, partitionEpoch + 1, replicas, changed, adding, removing);
     }
 
-    /** This partition in a new term, under a leader or {@link #NO_LEADER}. */
+    /** Returns a copy with a new leader epoch and the given leader, which may be {@link #NO_LEADER}. */
     public PartitionRegistration ledBy(int elected, List<Integer> changedIsr) {
         Invariants.check(
                 !changedIsr.isEmpty() && (elected == NO_LEADER || changedIsr.contains(elected)),
@@ -92,13 +92,16 @@ public record PartitionRegistration(
                 partition, elected, leaderEpoch + 1, partitionEpoch + 1, replicas, changedIsr, adding, removing);
     }
 
-    /** This partition under the same leader in the term behind one that the metadata did not know. */
+    /**
+     * Returns a copy with the same leader and the leader epoch after {@code lastEpoch}, an epoch that the metadata did
+     * not know.
+     */
     public PartitionRegistration behindEpoch(int lastEpoch) {
         return new PartitionRegistration(
                 partition, leader, lastEpoch + 1, partitionEpoch + 1, replicas, isr, adding, removing);
     }
 
-    /** This partition on other replicas; a new term begins where that changes the leader. */
+    /** Returns a copy with the given replicas. Increments the leader epoch if the leader changes. */
     public PartitionRegistration on(
             List<Integer> changed,
             List<Integer> changedIsr,

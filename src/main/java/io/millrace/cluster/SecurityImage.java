@@ -6,18 +6,18 @@ import io.millrace.security.delegation.DelegationTokens;
 import io.millrace.security.login.Users;
 
 /**
- * What the cluster knows of who may do what, and how much of it. Immutable.
+ * The security and quota part of the metadata image. Immutable.
  *
- * @param users who may log in with a password
- * @param rules what callers may do once they are in, and who has which role
- * @param quotas how much clients may use
- * @param tokens with which programs log in for users
+ * @param users the users that can authenticate with a password
+ * @param rules the ACLs and role assignments
+ * @param quotas the client quotas
+ * @param tokens the delegation tokens, with which applications authenticate on behalf of users
  */
 public record SecurityImage(Users users, AccessRules rules, ClientQuotas quotas, DelegationTokens tokens) {
     public static final SecurityImage NONE =
             new SecurityImage(Users.NONE, AccessRules.NONE, ClientQuotas.NONE, DelegationTokens.NONE);
 
-    /** Whether anybody logs in by what is kept here. */
+    /** Returns whether the image holds any credentials. */
     public boolean hasLogins() {
         return !users.credentials().isEmpty() || !tokens.byId().isEmpty();
     }

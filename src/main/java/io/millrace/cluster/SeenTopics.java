@@ -11,8 +11,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Topics without those that a caller may not see. A look at one topic asks for the right to that one alone, however many there are.
- * Unmodifiable.
+ * An unmodifiable view of the topics that a caller is authorized to see. A lookup authorizes only the requested topic,
+ * regardless of how many topics exist.
  */
 final class SeenTopics<K> extends AbstractMap<K, TopicRegistration> {
     private final Map<K, TopicRegistration> all;

@@ -1,9 +1,9 @@
 package io.millrace.cluster;
 
 /**
- * A topic that was deleted and can come back as long as its objects are in the store. Immutable.
+ * A soft-deleted topic, which can be restored as long as its objects are in remote storage. Immutable.
  *
- * @param topic as it was
- * @param untilMs when its objects may go, by the wall clock; 0 until the controller has said so
+ * @param topic its registration at the time of deletion
+ * @param untilMs the wall-clock time after which its objects may be deleted; 0 until the controller sets it
  */
 public record ShelvedTopic(TopicRegistration topic, long untilMs) {}

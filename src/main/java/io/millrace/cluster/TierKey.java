@@ -2,5 +2,5 @@ package io.millrace.cluster;
 
 import io.millrace.common.TopicId;
 
-/** A partition of a topic by its id. Immutable. */
+/** A partition, identified by topic ID and partition index. Immutable. */
 public record TierKey(TopicId topicId, int partition) {}

@@ -1,18 +1,22 @@
 package io.millrace.cluster;
 
 /**
- * What of a partition is in the object store, and where its newest list of objects is. Immutable. Only the leader of a term changes it,
- * from what it was; so there is one history of lists whoever else goes on writing.
+ * The offset range that a partition has in remote storage, and a pointer to its latest manifest (the list of its
+ * objects). Immutable. Only the leader of the current epoch changes it, by compare-and-set, so manifests form a single
+ * history even if another broker keeps uploading.
  *
- * <p>Invariant: every record from {@code startOffset} to {@code endOffset} is in an object of that list.
+ * <p>Invariant: every record from {@code startOffset} to {@code endOffset} is in an object of that manifest.
  *
- * @param term of the leader that wrote the list; with the next two the list's name
- * @param sequence grows with each list
- * @param random makes the name one that nobody used before
- * @param startOffset first offset that was not deleted; it may be behind {@code endOffset} after a deletion on demand
+ * @param term the epoch of the leader that wrote the manifest; together with the next two fields, it forms the
+ *     manifest's name
+ * @param sequence increases with each manifest
+ * @param random makes the name unique
+ * @param startOffset the first offset that has not been deleted; may exceed {@code endOffset} after an explicit record
+ *     deletion
  * @param endOffset exclusive
- * @param lastEpoch leader epoch of the record before {@code endOffset}; -1 where none was ever copied, or the copies were given up
- * @param sizeBytes of all objects of the list
+ * @param lastEpoch the leader epoch of the record before {@code endOffset}; -1 if nothing was ever uploaded, or the
+ *     uploads were discarded
+ * @param sizeBytes the total size of the objects in the manifest
  */
 public record TierMark(
         int term,
@@ -23,22 +27,28 @@ public record TierMark(
         int lastEpoch,
         long sizeBytes,
         int segments) {
-    /** Whether nothing of the partition is in the store any more. */
+    /** Returns whether the partition has no data left in remote storage. */
     public boolean isEmpty() {
         return startOffset >= endOffset;
     }
 
-    /** Whether the store was turned off for the partition, so that files before {@code endOffset} have no copies any more. */
+    /**
+     * Returns whether tiered storage was disabled for the partition, so that segments before {@code endOffset} no
+     * longer have remote copies.
+     */
     public boolean isGivenUp() {
         return isEmpty() && lastEpoch < 0;
     }
 
-    /** Whether an offset can be read from the store. */
+    /** Returns whether the offset can be read from remote storage. */
     public boolean has(long offset) {
         return offset >= startOffset && offset < endOffset;
     }
 
-    /** First offset of a partition whose files begin at {@code localStart}: what was deleted on demand stays deleted. */
+    /**
+     * Returns the log start offset of a partition whose local log starts at {@code localStart}. Explicitly deleted
+     * records stay deleted.
+     */
     public long firstOffset(long localStart) {
         if (startOffset < endOffset) {
             return startOffset;
@@ -46,7 +56,7 @@ public record TierMark(
         return startOffset == endOffset ? localStart : Math.max(startOffset, localStart);
     }
 
-    /** The same after everything before {@code offset} was deleted. */
+    /** Returns a copy with everything before {@code offset} deleted. */
     public TierMark startingAt(long offset) {
         return offset <= startOffset
                 ? this

@@ -3,16 +3,16 @@ package io.millrace.cluster;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** What may be the name of a topic. */
+/** Validation of topic names. */
 public final class TopicNames {
-    /** Room for {@code -partition} and a suffix within the 255 bytes of a directory name. */
+    /** Leaves space for {@code -partition} and a suffix within the 255-byte limit on directory names. */
     public static final int MAX_LENGTH = 249;
 
     private static final Pattern ALLOWED = Pattern.compile("[a-zA-Z0-9._-]+");
 
     private TopicNames() {}
 
-    /** Why this cannot be the name of a topic, as a sentence; empty when it can. */
+    /** Returns the validation error message; empty if the name is valid. */
     public static Optional<String> complaint(String name) {
         if (name.isEmpty()) {
             return Optional.of("A topic name must not be empty.");
@@ -31,7 +31,7 @@ public final class TopicNames {
         return Optional.empty();
     }
 
-    /** Whether metrics of both names would get the same name, where '.' and '_' become one. */
+    /** Returns whether the two names collide in metric names, where '.' and '_' are equivalent. */
     public static boolean collide(String one, String other) {
         return one.replace('.', '_').equals(other.replace('.', '_'));
     }

@@ -7,10 +7,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * One topic as the cluster knows it. Immutable.
+ * The metadata of one topic. Immutable.
  *
- * @param overrides configs set on the topic itself, by Kafka's names
- * @param partitions by partition number
+ * @param overrides the topic-level config overrides, by Kafka config name
+ * @param partitions ordered by partition index
  */
 public record TopicRegistration(
         TopicId id, String name, Map<String, String> overrides, List<PartitionRegistration> partitions) {
@@ -19,12 +19,12 @@ public record TopicRegistration(
         partitions = List.copyOf(partitions);
     }
 
-    /** One of its partitions; nothing for a number that none has, negative ones too. */
+    /** Returns the partition with this index; empty if the index is out of range or negative. */
     public Optional<PartitionRegistration> partition(int number) {
         return number >= 0 && number < partitions.size() ? Optional.of(partitions.get(number)) : Optional.empty();
     }
 
-    /** Nodes that have a replica of one of its partitions, in ascending order. */
+    /** Returns the brokers that host a replica of any of the topic's partitions, in ascending order. */
     public List<Integer> nodes() {
         return partitions.stream()
                 .flatMap(partition -> partition.replicas().stream())
@@ -33,7 +33,7 @@ public record TopicRegistration(
                 .toList();
     }
 
-    /** This topic with more partitions behind those it has. */
+    /** Returns a copy with the given partitions appended. */
     TopicRegistration withPartitions(List<PartitionRegistration> added) {
         List<PartitionRegistration> all = new ArrayList<>(partitions);
         added.stream()
@@ -42,14 +42,14 @@ public record TopicRegistration(
         return new TopicRegistration(id, name, overrides, all);
     }
 
-    /** This topic with some of its partitions replaced, the later ones of a number last. */
+    /** Returns a copy with the given partitions replaced. If an index occurs more than once, the last one wins. */
     TopicRegistration withReplaced(List<PartitionRegistration> changed) {
         List<PartitionRegistration> all = new ArrayList<>(partitions);
         changed.forEach(partition -> all.set(partition.partition(), partition));
         return new TopicRegistration(id, name, overrides, all);
     }
 
-    /** This topic with other configs of its own. */
+    /** Returns a copy with the given config overrides. */
     TopicRegistration withOverrides(Map<String, String> changed) {
         return new TopicRegistration(id, name, changed, partitions);
     }

@@ -2,7 +2,10 @@ package io.millrace.cluster;
 
 import java.io.IOException;
 
-/** Nobody knows whether a commit took effect: no majority answered in time. Whoever wants it looks again, and decides anew. */
+/**
+ * The outcome of a commit is unknown because no majority responded in time. The caller must read the state again and
+ * recompute its changes.
+ */
 public final class UndecidedCommit extends IOException {
     private static final long serialVersionUID = 1L;
 
@@ -12,13 +15,13 @@ public final class UndecidedCommit extends IOException {
         this(why, false);
     }
 
-    /** @param last whether this node has to start again before it can commit anything */
+    /** @param last whether this broker must restart before it can commit again */
     public UndecidedCommit(String why, boolean last) {
         super("It is not known whether the change of the cluster's metadata was made: " + why);
         this.last = last;
     }
 
-    /** Whether nothing comes of trying again. */
+    /** Returns whether retrying is futile. */
     public boolean isLast() {
         return last;
     }

@@ -1,6 +1,6 @@
 /**
- * What the cluster knows: brokers, topics, partitions, configs, as one immutable image; and the ports to where that
- * truth is kept and to who is alive. Pure. May use common, config, quota, security.access,
+ * The cluster metadata model: brokers, topics, partitions and configs as one immutable image, plus the ports to the
+ * metadata store and to cluster membership. Performs no I/O. May use common, config, quota, security.access,
  * security.delegation and security.login.
  */
 @NullMarked

@@ -13,14 +13,14 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Finds out who hears an address of the event bus, without waiting long for the table that says so.
+ * Looks up the subscribers of an event bus address without blocking for long on the subscription map.
  *
- * <p>Hazelcast spreads that table over the members. While one of them cannot be reached from here, or two halves of a cluster become one, a
- * read takes a minute and more, and with it every message between nodes that do reach each other. Then the members are taken for an answer:
- * the one that the address names, or all. The table is asked first because it also knows who does not hear yet, so that a question to such a
- * node fails at once.
+ * <p>Hazelcast partitions that map across the members. While a member is unreachable, or during a split-brain merge, a
+ * read takes a minute or more and would delay every message, even between brokers that can reach each other. In that
+ * case the lookup falls back to the member list: the member that the address names, or all members. The map is tried
+ * first because it also shows who has not subscribed yet, so that a request to such a broker fails fast.
  *
- * <p>Owned by its context; {@link #find} is for any thread. Bounded: no read begins while one is overdue.
+ * <p>Owned by its context; {@link #find} is callable from any thread. Bounded: no new read starts while one is overdue.
  */
 final class AddressLookups {
     private static final long PATIENCE_MS = 500;
@@ -32,9 +32,9 @@ final class AddressLookups {
     private int overdue;
 
     /**
-     * @param table answers on the context that it is asked on
-     * @param members incarnations, under which Vert.x knows the nodes, by their numbers
-     * @param forget makes the event bus ask again for the next message to an address
+     * @param table reads the subscription map, and completes on the calling context
+     * @param members the incarnations, which Vert.x uses as its node IDs, by broker ID
+     * @param forget evicts an address from the event bus cache, so that the next message looks it up again
      */
     AddressLookups(
             Context context,
@@ -78,7 +78,7 @@ final class AddressLookups {
                 .map(member -> new RegistrationInfo(member.getValue().toString(), 0, false))
                 .toList();
         asked.succeed(hearers);
-        if (!hearers.isEmpty()) { // That nobody hears is not remembered anyway.
+        if (!hearers.isEmpty()) { // An empty result is not cached anyway.
             forget.accept(address);
         }
     }

@@ -8,13 +8,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes this node's addresses on the event bus known again when the table of all nodes lacks them.
+ * Re-registers this broker's event bus addresses when they are missing from the cluster-wide subscription map.
  *
- * <p>Whoever takes a node for dead takes its addresses out of the table. By then that node may be back, and it is not told: nobody could reach
- * it any more. A table that is silent holds such a removal up for minutes, and loses what is said meanwhile. So this looks soon after the
- * membership has changed, and ever again.
+ * <p>A member that considers a broker dead removes its subscriptions. The broker may have rejoined by then, and is not
+ * notified, so it would be unreachable. An unresponsive map can delay such a removal for minutes and lose the writes
+ * made meanwhile. This class therefore checks shortly after each membership change, and periodically.
  *
- * <p>Thread-safe because its only state is atomic. Bounded by one look at a time.
+ * <p>Thread-safe because its only state is atomic. At most one check runs at a time.
  */
 final class AddressRenewal {
     private static final Logger log = LoggerFactory.getLogger(AddressRenewal.class);
@@ -32,12 +32,12 @@ final class AddressRenewal {
         this.manager = manager;
     }
 
-    /** Looks at such intervals from now on, until Vert.x ends. */
+    /** Checks at the given interval until Vert.x closes. */
     void start(long intervalMs) {
         vertx.setPeriodic(intervalMs, ignored -> renew(false));
     }
 
-    /** The membership has changed. Any thread. */
+    /** Called when the membership changes, from any thread. */
     void onChange() {
         for (long afterMs : AFTER_CHANGE_MS) {
             if (manager.isActive()) {
@@ -47,9 +47,10 @@ final class AddressRenewal {
     }
 
     /**
-     * Does what Vert.x does itself when two clusters have become one: says all of this node's addresses again, and reads those of others anew.
+     * Does what Vert.x does after a split-brain merge: republishes this broker's addresses and reloads those of the
+     * others.
      *
-     * @param anyway also where none is missing
+     * @param anyway whether to renew even if no address is missing
      */
     private void renew(boolean anyway) {
         if (manager.isActive() && underWay.compareAndSet(false, true)) {

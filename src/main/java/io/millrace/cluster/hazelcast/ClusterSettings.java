@@ -6,15 +6,16 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * How a node joins the others. Immutable.
+ * The settings with which a broker joins its cluster. Immutable.
  *
- * @param incarnation of this process, told to the others
- * @param host and {@code port}, where this node takes the others' traffic: an address of this machine, in numbers
- * @param seeds addresses of nodes, host:port, with names or numbers; empty when the file says how to find them
- * @param configFile Hazelcast's own settings, xml or yaml
- * @param tls how members prove that they are some; empty: they need not
- * @param register whether this node takes part in a head register
- * @param met where the others were last; sought there too, if there are seeds
+ * @param incarnation identifies this process to the other members
+ * @param host with {@code port}, the address that this broker binds for cluster traffic; a local IP address literal
+ * @param seeds broker addresses as host:port, with host names or IP addresses; empty if the config file defines
+ *     discovery
+ * @param configFile a Hazelcast config file, XML or YAML
+ * @param tls mutual TLS between members; empty if members are not authenticated
+ * @param register whether this broker participates in a head register
+ * @param met the last known addresses of the other brokers, which are also tried if there are seeds
  */
 public record ClusterSettings(
         int nodeId,
@@ -27,7 +28,7 @@ public record ClusterSettings(
         Optional<MemberTls> tls,
         RegisterNeed register,
         Optional<MetNodes> met) {
-    /** Of a cluster that whoever reaches it can join. */
+    /** Creates the settings for a cluster without member authentication. */
     public ClusterSettings(
             int nodeId,
             UUID incarnation,
@@ -53,17 +54,20 @@ public record ClusterSettings(
         seeds = List.copyOf(seeds);
     }
 
-    /** How many nodes hold the head register; 0 where this one has nothing to do with one. */
+    /** Returns the number of CP members that hold the head register; 0 if this broker does not use one. */
     int cpMemberCount() {
         return register == RegisterNeed.ALWAYS ? HazelcastTuning.cpMemberCount(seeds) : 0;
     }
 
-    /** How many nodes it takes to found a cluster, whatever the list says: one name may stand for many. */
+    /**
+     * Returns the minimum number of brokers needed to bootstrap a cluster. It applies regardless of the seed list,
+     * since one name may resolve to many hosts.
+     */
     int leastFounders() {
         return seeds.size() > 1 ? seeds.size() : HazelcastTuning.cpMemberCount(seeds);
     }
 
-    /** The same where the others have a register. */
+    /** Returns a copy for joining members that use a head register. */
     ClusterSettings withRegister() {
         return new ClusterSettings(
                 nodeId, incarnation, clusterName, host, port, seeds, configFile, tls, RegisterNeed.ALWAYS, met);

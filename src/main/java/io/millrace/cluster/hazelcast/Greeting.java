@@ -10,12 +10,12 @@ import java.util.Arrays;
 import java.util.Optional;
 import javax.net.ssl.SSLSocket;
 
-/** What is heard at the port of a node when one says what members begin a connection with. */
+/** The result of probing a broker's cluster port with the member protocol's opening bytes. */
 enum Greeting {
-    /** It greets as well. A frozen process accepts connections, too, but does not say anything. */
+    /** The peer responded in kind. A frozen process also accepts connections, but sends nothing. */
     ANSWERED,
 
-    /** It wants another beginning: that of TLS. */
+    /** The peer expects a TLS handshake instead. */
     REFUSED,
 
     SILENT;
@@ -25,12 +25,12 @@ enum Greeting {
 
     private static final int ANSWER_WITHIN_MS = 1_000;
 
-    /** Greets a node as a member without TLS, or with it. */
+    /** Probes a broker as a member, with or without TLS. */
     static Greeting of(InetSocketAddress address, Optional<MemberTls> tls) {
         return of(address, tls, ANSWER_WITHIN_MS);
     }
 
-    /** Greets a node that has this long to answer. */
+    /** Probes a broker with the given timeout. */
     static Greeting of(InetSocketAddress address, Optional<MemberTls> tls, int withinMs) {
         try (Socket socket = new Socket()) {
             socket.connect(address, withinMs);
@@ -41,7 +41,7 @@ enum Greeting {
         }
     }
 
-    /** Whether a machine says that nobody listens at a port of its. */
+    /** Returns whether the host refuses the connection, which shows that nothing listens on the port. */
     static boolean findsNobodyAt(InetSocketAddress address) {
         try (Socket socket = new Socket()) {
             socket.connect(address, ANSWER_WITHIN_MS);

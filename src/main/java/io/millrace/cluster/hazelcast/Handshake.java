@@ -11,15 +11,15 @@ import javax.net.ssl.SSLEngineResult;
 import javax.net.ssl.SSLEngineResult.HandshakeStatus;
 
 /**
- * The beginning of TLS on a socket that is still read with patience. Reads record by record, so that nothing of what comes behind
- * is missing in the socket. Confined to one thread.
+ * A TLS handshake on a socket that is still in blocking mode. Reads one record at a time, so that the bytes after the
+ * handshake stay in the socket. Confined to one thread.
  */
 final class Handshake {
     private static final int HEADER_BYTES = 5;
     private static final int LENGTH_AT = 3;
     private static final int RECORD_MAX_BYTES = (1 << 14) + 256 + HEADER_BYTES;
 
-    /** First bytes of records: an alert, and a part of a handshake. */
+    /** TLS record content types: alert and handshake. */
     private static final int ALERT = 21;
 
     static final int HANDSHAKE = 22;
@@ -37,7 +37,7 @@ final class Handshake {
         this.out = socket.getOutputStream();
     }
 
-    /** Whether somebody answers the first word of a handshake in kind; he is left without the second one. */
+    /** Returns whether the peer responds to a ClientHello with TLS. Does not complete the handshake. */
     boolean isAnswered() throws IOException {
         engine.beginHandshake();
         send();
@@ -46,9 +46,9 @@ final class Handshake {
     }
 
     /**
-     * Returns when both sides have believed each other.
+     * Completes the handshake. Returns once both sides are authenticated.
      *
-     * @param begun bytes that were read from the socket already
+     * @param begun the bytes already read from the socket
      */
     void complete(byte[] begun) throws IOException {
         received.put(begun);
@@ -96,7 +96,7 @@ final class Handshake {
         }
     }
 
-    /** Runs what the engine does not do by itself, and returns what it wants next. */
+    /** Runs the engine's delegated tasks and returns the resulting handshake status. */
     static HandshakeStatus runTasks(SSLEngine engine) {
         for (Runnable task = engine.getDelegatedTask(); task != null; task = engine.getDelegatedTask()) {
             task.run();

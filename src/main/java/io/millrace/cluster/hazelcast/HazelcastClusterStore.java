@@ -29,9 +29,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The store of a node of a cluster. Commits come from the controller's worker, one at a time, which waits for the outcome
- * while a {@link QuorumVerticle} does the work; the state is read by any thread: one volatile reference to an immutable
- * value, which that verticle sets.
+ * The metadata store of a cluster member. The controller's worker submits one commit at a time and blocks while a
+ * {@link QuorumVerticle} carries it out. Any thread can read the state, a volatile reference to an immutable value that
+ * the verticle sets.
  */
 public final class HazelcastClusterStore implements ClusterStore {
     private static final Logger LOG = LoggerFactory.getLogger(HazelcastClusterStore.class);
@@ -39,7 +39,7 @@ public final class HazelcastClusterStore implements ClusterStore {
     private static final long ANSWER_GRACE_MS = 5_000;
     private static final long LOG_WAITING_SECONDS = 5;
 
-    /** After so many of these looks two clusters would have become one, if they could by themselves. */
+    /** After this many checks, two separate clusters would have merged if they were able to. */
     private static final int APART_LOOKS = 3;
 
     private final Vertx vertx;
@@ -61,12 +61,13 @@ public final class HazelcastClusterStore implements ClusterStore {
     }
 
     /**
-     * Takes part in the cluster's metadata, and returns once it is known here. As long as it waits it says in the log what for.
+     * Joins the metadata quorum and blocks until the metadata is available locally, logging what it is waiting for.
      *
-     * @param vertx clustered over the same node
+     * @param vertx a Vert.x instance clustered over the same Hazelcast node
      * @param journal closed with this store
-     * @param onWaiting given, before the wait begins, what tells its reason as part of a sentence: empty once there is none
-     * @throws IOException with a sentence for a person when this node does not find into its cluster
+     * @param onWaiting receives, before the wait starts, a supplier of the reason for waiting: a sentence fragment, or
+     *     empty once there is none
+     * @throws IOException with a user-facing message if this broker cannot join its cluster
      */
     public static HazelcastClusterStore open(
             Vertx vertx,
@@ -117,7 +118,7 @@ public final class HazelcastClusterStore implements ClusterStore {
         }
     }
 
-    /** What keeps this node from knowing or changing the metadata, as part of a sentence; empty when nothing does. */
+    /** Returns why this broker cannot read or change the metadata, as a sentence fragment; empty if it can. */
     public String waitingFor() {
         return quorum.obstacle();
     }

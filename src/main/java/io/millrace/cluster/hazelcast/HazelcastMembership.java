@@ -20,14 +20,14 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Who is alive, as Hazelcast sees it. Thread-safe because Hazelcast's view and the list of listeners are. */
+/** Cluster membership as seen by Hazelcast. Thread-safe because Hazelcast's view and the listener list are. */
 final class HazelcastMembership implements Membership, MembershipListener {
     private static final Logger log = LoggerFactory.getLogger(HazelcastMembership.class);
 
     private final Cluster cluster;
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
 
-    /** Where each node was when it left last. */
+    /** The address of each broker when it last left. */
     private final Map<Integer, InetSocketAddress> leftAt = new ConcurrentHashMap<>();
 
     HazelcastMembership(Cluster cluster) {
@@ -46,14 +46,14 @@ final class HazelcastMembership implements Membership, MembershipListener {
         return members;
     }
 
-    /** Of all members, also of one whose number an older one has. */
+    /** Returns the incarnations of all members, including any whose node ID duplicates that of an older member. */
     List<UUID> incarnations() {
         return cluster.getMembers().stream()
                 .flatMap(member -> incarnationOf(member).stream())
                 .toList();
     }
 
-    /** Where the other members are, by node id. */
+    /** Returns the addresses of the other members by node ID. */
     public Map<Integer, String> places() {
         Map<Integer, String> places = new LinkedHashMap<>();
         for (Member member : cluster.getMembers()) {
@@ -93,12 +93,12 @@ final class HazelcastMembership implements Membership, MembershipListener {
                 .orElse(ChangeKind.FIRST.number());
     }
 
-    /** Whether every node knows that journals elect. */
+    /** Returns whether all members support leader election. */
     boolean allKnowElections() {
         return cluster.getMembers().stream().allMatch(HazelcastMembership::knowsElections);
     }
 
-    /** Whether another node takes part in a head register; who does not tell does. */
+    /** Returns whether another member participates in a head register. A member without the attribute does. */
     boolean hasRegister() {
         return cluster.getMembers().stream()
                 .filter(member -> !member.localMember())
@@ -123,7 +123,7 @@ final class HazelcastMembership implements Membership, MembershipListener {
                 .collect(Collectors.toSet());
     }
 
-    /** Where those were that left, unless one is there again. */
+    /** Returns the addresses of the brokers that left and have not rejoined. */
     Set<InetSocketAddress> departed() {
         Set<InetSocketAddress> departed = new HashSet<>(leftAt.values());
         cluster.getMembers().forEach(member -> departed.remove(member.getSocketAddress()));
@@ -148,7 +148,7 @@ final class HazelcastMembership implements Membership, MembershipListener {
         listeners.forEach(Runnable::run);
     }
 
-    /** The member, joined before this one, that has this node's number as well. */
+    /** Returns the older member that has the same node ID as this one, if any. */
     Optional<Member> elderOf(int nodeId) {
         for (Member member : cluster.getMembers()) {
             if (member.localMember()) {

@@ -32,19 +32,19 @@ import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** This process among the others of its cluster. Started and closed by the thread that starts or stops the node. */
+/** This process's Hazelcast member. Started and closed by the thread that starts or stops the broker. */
 public final class HazelcastNode implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(HazelcastNode.class);
 
-    /** A process of the same number that was killed a moment ago is a member until the others have noticed. */
+    /** A just-killed process with the same node ID remains a member until the others detect its failure. */
     private static final long DUPLICATE_PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(15);
 
-    /** Some times as long as two clusters take to become one. */
+    /** A few times the duration of a split-brain merge. */
     private static final Duration SPLIT_PATIENCE = Duration.ofSeconds(30);
 
     /**
-     * A node that takes no strangers says so at once. One that starts beside this one does not answer yet, and is not to be waited for; a
-     * late refusal is told by the {@link SeedJoiner}.
+     * A broker that requires TLS rejects the probe immediately. One that is starting concurrently does not respond yet
+     * and should not delay startup; {@link SeedJoiner} reports a late rejection.
      */
     private static final int REFUSAL_MS = 300;
 
@@ -58,7 +58,10 @@ public final class HazelcastNode implements AutoCloseable {
     private final Promise<String> restartWanted = Promise.promise();
     private volatile boolean closing;
 
-    /** Why this node ends its own membership: whoever notices that first knows only that it has ended. */
+    /**
+     * Why this broker is terminating its own member. The code that first detects the termination does not know the
+     * cause.
+     */
     private volatile Optional<String> endedFor = Optional.empty();
 
     private final int cpMemberCount;
@@ -82,9 +85,9 @@ public final class HazelcastNode implements AutoCloseable {
     }
 
     /**
-     * Joins the nodes that are there, or begins a cluster for others to join.
+     * Joins the running brokers, or starts a new Hazelcast cluster for others to join.
      *
-     * @throws IOException with a sentence for a person: address in use, bad file, node number in use
+     * @throws IOException with a user-facing message if the address or node ID is in use, or the config file is invalid
      */
     public static HazelcastNode start(ClusterSettings settings, Clock clock) throws IOException {
         if (settings.tls().isEmpty()) {
@@ -120,7 +123,7 @@ public final class HazelcastNode implements AutoCloseable {
         }
     }
 
-    /** Hazelcast would try for minutes to join nodes that take nobody without a certificate. */
+    /** Fails fast, because Hazelcast would spend minutes trying to join brokers that require a certificate. */
     private static void refuseToKnock(ClusterSettings settings) throws IOException {
         Optional<InetSocketAddress> closed = settings.seeds().parallelStream()
                 .flatMap(seed -> SeedAddress.parse(seed).stream())
@@ -153,27 +156,33 @@ public final class HazelcastNode implements AutoCloseable {
                 membership.members().keySet());
     }
 
-    /** For Vert.x, whose event bus then reaches the other nodes; it does not close this. */
+    /**
+     * Returns the cluster manager that connects the Vert.x event bus to the other brokers. Vert.x does not close this
+     * member.
+     */
     public ClusterManager clusterManager() {
         return clusterManager;
     }
 
     /**
-     * Makes the event bus tell the others that it takes TLS.
+     * Advertises to the other brokers that this event bus accepts TLS.
      *
-     * @param onSecured is told where others do, before they are connected to
+     * @param onSecured called with the host and port of each remote event bus that accepts TLS, before connecting to it
      */
     public void announceTls(EventBusOptions eventBus, BiConsumer<String, Integer> onSecured) {
         eventBus.setClusterNodeMetadata(KnownNodes.secured());
         clusterManager.onSecured(onSecured);
     }
 
-    /** Keeps this node within reach of the others' event bus whatever they took it for; once, for the Vert.x of {@link #clusterManager}. */
+    /**
+     * Keeps this broker reachable over the event bus even after others considered it dead. Call once, with the Vert.x
+     * instance that uses {@link #clusterManager}.
+     */
     public void keepWithinReach(Vertx vertx) {
         keepWithinReach(vertx, SPLIT_PATIENCE);
     }
 
-    /** As the other method, with another time for a split to heal. */
+    /** Like {@link #keepWithinReach(Vertx)}, with a custom timeout for a split brain to heal. */
     void keepWithinReach(Vertx vertx, Duration splitPatience) {
         AddressRenewal renewal = new AddressRenewal(vertx, clusterManager);
         membership.onChange(renewal::onChange);
@@ -191,7 +200,7 @@ public final class HazelcastNode implements AutoCloseable {
                 .start(vertx);
     }
 
-    /** Notes now and with each change where the others are, for the next start. */
+    /** Persists the addresses of the other brokers for the next start, now and after each membership change. */
     public void noteWhoIsMet(Vertx vertx, MetNodes met, Supplier<Set<Integer>> registered) {
         Context inTurn = vertx.getOrCreateContext();
         Runnable note = () -> inTurn.executeBlocking(() -> {
@@ -203,10 +212,10 @@ public final class HazelcastNode implements AutoCloseable {
     }
 
     /**
-     * Waits for the Vert.x of {@link #clusterManager}. When the others do not know at the moment who of them keeps its subscriptions, only
-     * a new start finds into the cluster.
+     * Waits for the Vert.x instance that uses {@link #clusterManager}. If the members currently do not know which of
+     * them owns its subscriptions, only a restart lets this broker join.
      *
-     * @throws IOException with a sentence for a person
+     * @throws IOException with a user-facing message
      */
     public Vertx awaitJoined(Future<Vertx> vertx) throws IOException {
         try {
@@ -218,19 +227,22 @@ public final class HazelcastNode implements AutoCloseable {
     }
 
     /**
-     * Whether something failed because the members are sorting themselves out anew, or are gone: then another start helps. A failure that has
-     * a sentence for a person is told instead.
+     * Returns whether a failure was caused by members regrouping or leaving, so that starting again can help. A failure
+     * with a user-facing message is reported instead.
      */
     public static boolean isRegrouping(Throwable failed) {
         return failed instanceof HazelcastException || failed instanceof HazelcastInstanceNotActiveException;
     }
 
-    /** Completes, with the reason as part of a sentence, once this node does its part again only after a new start. */
+    /** Completes with the reason, as a sentence fragment, when this broker can recover only by restarting. */
     public Future<String> restartWanted() {
         return restartWanted.future();
     }
 
-    /** Ends the membership first: whatever stops then would wait for members that are gone. */
+    /**
+     * Terminates the member before requesting a restart, because a graceful shutdown would wait for members that are
+     * gone.
+     */
     public void endAndRestart(Vertx vertx, String why) {
         closing = true;
         endedFor = Optional.of(why);
@@ -241,14 +253,14 @@ public final class HazelcastNode implements AutoCloseable {
                 .onComplete(ended -> wantRestart(why));
     }
 
-    /** Hazelcast ends itself when it runs out of memory. */
+    /** Hazelcast shuts itself down when it runs out of memory. */
     private void onLifecycle(LifecycleEvent event) {
         if (event.getState() == LifecycleEvent.LifecycleState.SHUTDOWN && !closing) {
             wantRestart("its Hazelcast member has ended by itself");
         }
     }
 
-    /** Notes that nothing but a new start helps this node. */
+    /** Signals that this broker can recover only by restarting. */
     void wantRestart(String seen) {
         String why = endedFor.orElse(seen);
         if (restartWanted.tryComplete(why)) {
@@ -260,12 +272,15 @@ public final class HazelcastNode implements AutoCloseable {
         return membership;
     }
 
-    /** Whether this is still a member, of whichever cluster; nothing can be asked of one that has ended. */
+    /**
+     * Returns whether the Hazelcast member is still running, in whichever cluster. A terminated member cannot be
+     * queried.
+     */
     boolean isRunning() {
         return instance.getLifecycleService().isRunning();
     }
 
-    /** This node's part in the head register; empty where it has none. */
+    /** Returns this broker's driver for the head register; empty if it does not use one. */
     Optional<RegisterDriver> register(int nodeId, RandomGenerator random, Consumer<NewerVersionException> onNewer) {
         return cpMemberCount == 0
                 ? Optional.empty()
@@ -280,22 +295,22 @@ public final class HazelcastNode implements AutoCloseable {
                         onNewer));
     }
 
-    /** Whether this node meets others with a head register, and has none. */
+    /** Returns whether other members use a head register but this broker does not. */
     boolean lacksRegister() {
         return cpMemberCount == 0 && membership.hasRegister();
     }
 
-    /** A node that this one's list names, and that is there in another cluster; asks sockets. */
+    /** Returns a broker from the seed list that is running but belongs to a separate cluster. Probes sockets. */
     Optional<InetSocketAddress> namedOutside() {
         return founders.outside(address -> Greeting.of(address, tls) == Greeting.ANSWERED);
     }
 
-    /** This node's history is one of elections from now on. */
+    /** Called when this broker's metadata log switches to leader election. */
     void onElections() {
         names.onElections();
     }
 
-    /** Which nodes may found a cluster. */
+    /** Returns the policy for which brokers may bootstrap a cluster. */
     Founders founders() {
         return founders;
     }

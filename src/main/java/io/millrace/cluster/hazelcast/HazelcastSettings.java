@@ -14,23 +14,26 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** Hazelcast's settings for a node: a file's, where there is one, and over them what this code relies on. Stateless. */
+/**
+ * Builds a broker's Hazelcast config: the optional config file, overridden by the settings that this code relies on.
+ * Stateless.
+ */
 final class HazelcastSettings {
     static final String NODE_ID = "millrace.node.id";
     static final String INCARNATION = "millrace.incarnation";
 
-    /** Told by nodes that take part in a head register, or not; older versions all do. */
+    /** Member attribute: whether the broker participates in a head register. Older versions always do. */
     static final String REGISTER = "millrace.register";
 
-    /** Number of the highest kind of metadata change that a node follows; older versions do not tell it. */
+    /** Member attribute: the highest feature level that the broker supports. Older versions do not set it. */
     static final String FOLLOWS = "millrace.follows";
 
-    /** Without it Vert.x refuses an instance that it did not start itself. */
+    /** Without this attribute, Vert.x rejects an instance that it did not start itself. */
     private static final String VERTX_NODE_ID = "__vertx.nodeId";
 
     /**
-     * How long a connection may take to open. Without an end it is the system that asks again, after a second, two, four and so on: a
-     * node that was cut off for half a minute would stay alone for another one.
+     * The connect timeout. Without one, the kernel retries with exponential backoff (1, 2, 4 seconds and so on), and a
+     * broker that was partitioned for half a minute would stay isolated for another half.
      */
     private static final int CONNECT_SECONDS = 3;
 
@@ -62,7 +65,7 @@ final class HazelcastSettings {
     private static void network(Config config, ClusterSettings settings) {
         ServerSocketEndpointConfig port = MemberPort.only(config);
         port.setPort(settings.port()).setPortAutoIncrement(false).setSocketConnectTimeoutSeconds(CONNECT_SECONDS);
-        // Without it Hazelcast does not ask for the one that MemberExtension has.
+        // Unless this is enabled, Hazelcast does not request MemberExtension's interceptor.
         port.setSocketInterceptorConfig(
                 new SocketInterceptorConfig().setEnabled(settings.tls().isPresent()));
         AdvancedNetworkConfig network = config.getAdvancedNetworkConfig();
@@ -79,7 +82,7 @@ final class HazelcastSettings {
         }
     }
 
-    /** @param outside how a file says that the others reach this node: a host, or host:port */
+    /** @param outside the public address from the config file, as host or host:port */
     private static OwnAddress ownAddress(ClusterSettings settings, Optional<String> outside) {
         InetSocketAddress bound = new InetSocketAddress(settings.host(), settings.port());
         return new OwnAddress(

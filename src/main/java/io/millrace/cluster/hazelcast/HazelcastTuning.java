@@ -4,7 +4,7 @@ import com.hazelcast.config.Config;
 import com.hazelcast.config.MultiMapConfig;
 import java.util.List;
 
-/** Settings of Hazelcast that the rest of the package relies on, whatever discovery is configured. Stateless. */
+/** The Hazelcast settings that this package relies on, regardless of the discovery mechanism. Stateless. */
 final class HazelcastTuning {
     private static final int SMALL_CP = 3;
     private static final int LARGE_CP = 5;
@@ -12,45 +12,49 @@ final class HazelcastTuning {
     private static final int AUTO_REMOVAL_SECONDS = 300;
 
     /**
-     * Balancing leaders is worth nothing where there is one register, and it can wedge it: a transfer to a member that is being
-     * removed at that moment fails with a bug of Hazelcast, and the Raft leader takes no more writes for good.
+     * Disables CP leader rebalancing, which is pointless with a single register and can wedge it. A leadership transfer
+     * to a member that is being removed hits a Hazelcast bug, after which the Raft leader never accepts writes again.
      */
     private static final String NEVER_SECONDS = "315360000";
 
     /**
-     * How long a node that stops may take to leave the CP subsystem in order. With a majority it takes less than one second;
-     * the last ones of a cluster that stops as a whole would wait for a majority that does not come back.
+     * The timeout for leaving the CP subsystem gracefully. With a majority this takes under a second, but in a full
+     * cluster shutdown the last brokers would wait for a majority that never returns.
      */
     private static final String LEAVE_SECONDS = "5";
 
     /**
-     * How often, a tenth of a second apart, another node must refuse a new connection after it dropped one, to be taken for dead:
-     * that is what a killed process does. One that is frozen or cut off drops nothing, and is given up by its missing heartbeats.
+     * The number of refused reconnects, 100 ms apart, after which a member that dropped its connection is declared
+     * dead. This detects a killed process. A frozen or partitioned one drops no connection and is detected by missing
+     * heartbeats.
      */
     private static final String CONNECTION_FAULTS = "2";
 
-    /** Longest pause between two attempts to reach the leader of the register while it changes. */
+    /** The maximum backoff between attempts to reach the register's leader during a leader change. */
     private static final String RETRY_PAUSE_MS = "50";
 
     /**
-     * Shortest time between two looks of a Raft follower at its leader; Hazelcast adds up to one second by chance. When the
-     * leader is gone from the cluster, this is how soon somebody stands for its place.
+     * The minimum interval at which a CP follower checks its leader; Hazelcast adds up to one second of jitter. It
+     * determines how soon an election starts after the leader leaves the cluster.
      */
     private static final int ELECTION_MS = 100;
 
     private HazelcastTuning() {}
 
-    /** How many nodes hold the head register: Hazelcast takes no fewer than three. */
+    /** Returns the number of CP members that hold the head register. Hazelcast requires at least three. */
     static int cpMemberCount(List<String> seeds) {
         return seeds.size() >= LARGE_CP ? LARGE_CP : SMALL_CP;
     }
 
-    /** Nodes that take different numbers for a head register must not join; see {@link NameCheck} for those without one. */
+    /**
+     * Returns the Hazelcast cluster name, which keeps brokers with different CP member counts from joining each other.
+     * See {@link NameCheck} for brokers without a register.
+     */
     static String clusterName(String name, List<String> seeds) {
         return name + CP + cpMemberCount(seeds);
     }
 
-    /** The name that {@link #clusterName} was made of. */
+    /** Returns the name that was passed to {@link #clusterName}. */
     static String withoutCpMemberCount(String clusterName) {
         boolean counted = clusterName.endsWith(CP + SMALL_CP) || clusterName.endsWith(CP + LARGE_CP);
         return counted ? clusterName.substring(0, clusterName.length() - CP.length() - 1) : clusterName;
@@ -64,14 +68,15 @@ final class HazelcastTuning {
                 .setProperty("hazelcast.socket.bind.any", "false")
                 .setProperty("hazelcast.partition.count", "31")
                 .setProperty(
-                        "hazelcast.wait.seconds.before.join", "0") // one at a time is as good: there is little to move
+                        "hazelcast.wait.seconds.before.join",
+                        "0") // no need to batch joins: there is little data to migrate
                 .setProperty("hazelcast.connection.monitor.max.faults", CONNECTION_FAULTS)
                 .setProperty("hazelcast.invocation.retry.pause.millis", RETRY_PAUSE_MS)
                 .setProperty("hazelcast.heartbeat.failuredetector.type", "deadline")
                 .setProperty("hazelcast.heartbeat.interval.seconds", "1")
                 .setProperty("hazelcast.max.no.heartbeat.seconds", "5")
                 .setProperty("hazelcast.raft.leadership.rebalance.period", NEVER_SECONDS)
-                .setProperty("hazelcast.connect.all.wait.seconds", "0") // they are connected when they talk
+                .setProperty("hazelcast.connect.all.wait.seconds", "0") // connections are opened on demand
                 .setProperty("hazelcast.merge.first.run.delay.seconds", "5")
                 .setProperty("hazelcast.merge.next.run.delay.seconds", "5");
         config.getMetricsConfig().setEnabled(false);

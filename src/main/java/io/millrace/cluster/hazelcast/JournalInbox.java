@@ -4,8 +4,8 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Messages of other nodes that wait for the thread that writes the metadata journal. What is dropped beyond their bound is said again by its
- * sender. Thread-safe because its count is atomic.
+ * A bounded queue of quorum messages for the thread that writes the metadata log. Messages beyond the bound are
+ * dropped, and their senders retry. Thread-safe because its count is atomic.
  */
 final class JournalInbox {
     private final int most;
@@ -19,7 +19,7 @@ final class JournalInbox {
         this.journalThread = journalThread;
     }
 
-    /** A message has come, which {@code work} answers when it has its turn. */
+    /** Enqueues {@code work}, which handles a received message. */
     void add(Runnable work) {
         watch.heard();
         if (waiting.incrementAndGet() > most) {
@@ -28,7 +28,7 @@ final class JournalInbox {
         }
         journalThread.execute(() -> {
             waiting.decrementAndGet();
-            watch.turned(); // Behind many messages a tick is late, however well the disk works.
+            watch.turned(); // A long backlog delays ticks even if the disk is healthy.
             work.run();
         });
     }

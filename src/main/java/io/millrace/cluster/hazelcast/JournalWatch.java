@@ -4,11 +4,11 @@ import io.millrace.common.Standstill;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Tells from outside when the thread that writes the metadata journal waits for a disk that neither does its work nor fails, while other nodes
- * go on: what this node leads could have another leader then, if it were gone. Where nothing is heard from others either, their disks may
- * hang as well, and nobody gains by a node that leaves.
+ * A watchdog that detects when the metadata log thread is stalled on disk I/O without an error while other brokers make
+ * progress. If this broker left, its partitions could then get another leader. If the other brokers are silent too,
+ * their disks may also be stalled, and leaving would not help.
  *
- * <p>{@link #look} belongs to one context; what happens is noted by any thread.
+ * <p>{@link #look} is confined to one context; events can be recorded from any thread.
  */
 final class JournalWatch {
     private static final int SILENT_LOOKS_MAX = 3;
@@ -19,22 +19,22 @@ final class JournalWatch {
     private final Standstill own = new Standstill();
     private final Standstill others = new Standstill();
 
-    /** @param patience how many looks may pass without a turn of the journal's thread */
+    /** @param patience the number of checks that may pass without progress on the metadata log thread */
     JournalWatch(int patience) {
         this.patience = patience;
     }
 
-    /** The journal's thread had a turn. */
+    /** Records progress on the metadata log thread. */
     void turned() {
         turns.incrementAndGet();
     }
 
-    /** Another node has said something; it does so only from the thread that writes its own journal. */
+    /** Records a message from another broker, which sends only from its own metadata log thread. */
     void heard() {
         messages.incrementAndGet();
     }
 
-    /** Whether this node stands still and others do not; to be asked at equal intervals. */
+    /** Returns whether this broker is stalled while others are not. Call at a fixed interval. */
     boolean look() {
         int looksWithoutMessage = others.look(messages.get());
         return own.look(turns.get()) >= patience && looksWithoutMessage < SILENT_LOOKS_MAX;

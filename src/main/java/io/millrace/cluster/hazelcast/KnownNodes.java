@@ -27,12 +27,13 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What Vert.x knows of the other nodes, which may say that their event bus takes TLS.
+ * The Vert.x cluster manager, extended with caching and with per-broker metadata that shows whether an event bus
+ * accepts TLS.
  *
- * <p>The class above it reads Hazelcast's tables on the worker of whoever sends a message, for as long as that takes: that would be the one
- * thread of the metadata's journal, or of a coordinator. Here they are read by threads of their own, and seldom.
+ * <p>The superclass reads Hazelcast's maps on the sender's worker without a timeout, which would block the single
+ * thread of the metadata log or of a coordinator. This class reads them rarely, and on dedicated threads.
  *
- * <p>Thread-safe, as the class above it.
+ * <p>Thread-safe, like the superclass.
  */
 final class KnownNodes extends HazelcastClusterManager {
     private static final String TLS = "tls";
@@ -40,29 +41,32 @@ final class KnownNodes extends HazelcastClusterManager {
     private static final String PLACES = "__vertx.nodeInfo";
     private static final int READING_THREADS = 2;
 
-    /** Places that are kept although their processes are no members: one that was cut off comes back as it was. */
+    /**
+     * Bounds the endpoint cache. It keeps entries for former members, because a partitioned process rejoins with the
+     * same endpoint.
+     */
     private static final int MOST_PLACES = 256;
 
     private final HazelcastInstance instance;
     private final HazelcastMembership membership;
 
-    /** What this node has put into the table of addresses. */
+    /** This broker's entries in the subscription map. */
     private final Set<Hearer> own = ConcurrentHashMap.newKeySet();
 
-    /** Where the event bus of a process listens, which never changes. */
+    /** The event bus endpoint of each process, which never changes. */
     private final Map<String, NodeInfo> places = new ConcurrentHashMap<>();
 
-    /** Vert.x ends the threads of a pool that nobody refers to any more. */
+    /** Strong references, because Vert.x shuts down an unreferenced pool. */
     private final List<WorkerExecutorInternal> pools = new CopyOnWriteArrayList<>();
 
-    /** As they were at the last change. */
+    /** The members as of the last membership change. */
     private final AtomicReference<Map<Integer, UUID>> members;
 
     private volatile BiConsumer<String, Integer> onSecured = (host, port) -> {};
     private volatile @Nullable MembersOnly registrations;
     private volatile @Nullable Readers readers;
 
-    /** Have threads of their own, so that addresses that are overdue keep nobody from finding a place. */
+    /** The two readers use separate threads, so that overdue subscription lookups do not block endpoint lookups. */
     private record Readers(AddressLookups addresses, Context places) {}
 
     private record Hearer(String address, RegistrationInfo registration) {}
@@ -76,8 +80,8 @@ final class KnownNodes extends HazelcastClusterManager {
     }
 
     /**
-     * The class above does so only when it has cleared the tables, which may take minutes. The ways to those who stay are kept: they are about
-     * to elect.
+     * Evicts the cached subscriptions of brokers that left. The superclass does so only after cleaning up the maps,
+     * which can take minutes. Routes to the remaining brokers are kept, because they are about to hold an election.
      */
     private void forgetWhoLeft() {
         Map<Integer, UUID> now = membership.members();
@@ -92,7 +96,7 @@ final class KnownNodes extends HazelcastClusterManager {
         return new JsonObject().put(TLS, true);
     }
 
-    /** Has somebody told of each event bus that takes TLS, before it is connected to. */
+    /** Registers a listener that is notified of each remote event bus that accepts TLS, before connecting to it. */
     void onSecured(BiConsumer<String, Integer> listener) {
         onSecured = listener;
     }
@@ -135,7 +139,7 @@ final class KnownNodes extends HazelcastClusterManager {
             if (failure == null) {
                 found(nodeId, node, asked);
             } else {
-                forgetWhoHears(); // The event bus sends to somebody who is gone: what it read is old.
+                forgetWhoHears(); // The event bus is sending to a departed member, so its cache is stale.
                 asked.fail(failure);
             }
         });
@@ -156,7 +160,7 @@ final class KnownNodes extends HazelcastClusterManager {
         return incarnations().contains(nodeId);
     }
 
-    /** Unlike {@link #getNodes}, also of a member that has ended. */
+    /** Unlike {@link #getNodes}, works after this member has terminated. */
     private List<String> incarnations() {
         return membership.incarnations().stream().map(UUID::toString).toList();
     }
@@ -201,7 +205,10 @@ final class KnownNodes extends HazelcastClusterManager {
         super.removeRegistration(address, registration, removed);
     }
 
-    /** Whether the tables have all that others need to reach this node; blocks for as long as they are silent. */
+    /**
+     * Returns whether the maps contain everything that others need to reach this broker. Blocks while the maps are
+     * unresponsive.
+     */
     boolean isListed() {
         Set<Hearer> missing = new HashSet<>(own);
         instance.<String, HazelcastRegistrationInfo>getMultiMap(ADDRESSES)
@@ -211,7 +218,7 @@ final class KnownNodes extends HazelcastClusterManager {
         return missing.isEmpty() && instance.getMap(PLACES).containsKey(getNodeId());
     }
 
-    /** A member that has ended has left. */
+    /** A terminated member has already left. */
     @Override
     public void leave(Completable<Void> left) {
         super.leave((done, failure) ->

@@ -5,7 +5,7 @@ import com.hazelcast.instance.impl.Node;
 import com.hazelcast.instance.impl.NodeExtension;
 import com.hazelcast.internal.cluster.Joiner;
 
-/** The parts of a Hazelcast member that are ours. Immutable. */
+/** Plugs Millrace's custom components into a Hazelcast member. Immutable. */
 final class MemberContext extends DefaultNodeContext {
     private final ClusterSettings settings;
     private final NameCheck names;

@@ -22,10 +22,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lets nobody talk to this node's Hazelcast who has not shown a certificate of the cluster's authority. Hazelcast hands over each
- * socket before it reads a byte of it, and gets it back with TLS in front of its decoders, or not at all.
+ * Requires a certificate from the cluster's CA on every Hazelcast connection. Hazelcast passes each socket here before
+ * reading from it. The socket is either rejected, or returned with TLS installed in front of Hazelcast's decoders.
  *
- * <p>Thread-safe: what it remembers is. Bounded by the sockets that are being opened, and by {@link #TOLD_MAX}.
+ * <p>Thread-safe because its state is. Bounded by the number of sockets being opened and by {@link #TOLD_MAX}.
  */
 final class MemberDoor implements MemberSocketInterceptor {
     private static final Logger LOG = LoggerFactory.getLogger(MemberDoor.class);
@@ -36,11 +36,11 @@ final class MemberDoor implements MemberSocketInterceptor {
     private final Map<Socket, Entrance> open = Collections.synchronizedMap(new WeakHashMap<>());
     private final Set<String> told = ConcurrentHashMap.newKeySet();
 
-    /** How a socket came in. */
+    /** How a socket was admitted. */
     private sealed interface Entrance {
         record Private(SSLEngine engine) implements Entrance {}
 
-        /** With the bytes that were read to see what it is. */
+        /** A plaintext connection, with the bytes that were read to detect its protocol. */
         record Plain(ByteBuffer begun) implements Entrance {}
     }
 
@@ -88,9 +88,9 @@ final class MemberDoor implements MemberSocketInterceptor {
                             + unbelieved.getMessage(),
                     unbelieved);
         } catch (SocketTimeoutException late) {
-            throw late; // It starts, is frozen or has too much to do, and is tried again.
+            throw late; // The peer is starting, frozen or overloaded; it will be retried.
         } catch (IOException broken) {
-            // Whoever only looks whether there is TLS leaves like this.
+            // A peer that only probes for TLS disconnects this way.
             throw client
                     ? refused(socket, "it ended the handshake: its node has another cluster.ca, or none", broken)
                     : broken;
@@ -99,7 +99,10 @@ final class MemberDoor implements MemberSocketInterceptor {
         open.put(socket, new Entrance.Private(engine));
     }
 
-    /** Asks on a connection of its own: one on which a node without TLS has heard of it is of no use any more. */
+    /**
+     * Probes on a separate connection, because a connection is unusable once a plaintext broker has received a TLS
+     * handshake on it.
+     */
     private boolean speaksTls(InetSocketAddress remote) throws IOException {
         try (Socket socket = new Socket()) {
             socket.connect(remote, PATIENCE_MS);
@@ -110,7 +113,7 @@ final class MemberDoor implements MemberSocketInterceptor {
         }
     }
 
-    /** Says it once for each machine and reason, until one of its nodes is let in. */
+    /** Logs the rejection once per host and reason, until a broker from that host is admitted. */
     private IOException refused(Socket socket, String why, IOException cause) {
         String message = host(socket) + " is no member of this cluster: " + why;
         if (told.size() < TOLD_MAX && told.add(message)) {
@@ -123,7 +126,7 @@ final class MemberDoor implements MemberSocketInterceptor {
         return socket.getInetAddress().getHostAddress();
     }
 
-    /** Puts TLS in front of what Hazelcast itself makes of a connection. */
+    /** Installs the TLS handlers in front of Hazelcast's own channel pipeline. */
     ChannelInitializer before(ChannelInitializer hazelcast) {
         return channel -> {
             Entrance entrance = open.remove(channel.socket());

@@ -8,7 +8,7 @@ import com.hazelcast.internal.server.ServerContext;
 import com.hazelcast.nio.MemberSocketInterceptor;
 import java.util.function.Function;
 
-/** A Hazelcast member whose connections go through a {@link MemberDoor}, as this edition has no TLS of its own. */
+/** Routes a Hazelcast member's connections through a {@link MemberDoor}, because the open-source edition has no TLS. */
 final class MemberExtension extends DefaultNodeExtension {
     private final MemberDoor door;
 

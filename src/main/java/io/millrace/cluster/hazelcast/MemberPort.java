@@ -11,15 +11,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes the port between nodes one for members alone. By itself Hazelcast also serves its clients there, and they can write
- * whatever they like into the register of the metadata. Stateless.
+ * Restricts the cluster port to members. By default Hazelcast also serves clients on it, and they could write arbitrary
+ * values to the head register. Stateless.
  */
 final class MemberPort {
     private static final Logger LOG = LoggerFactory.getLogger(MemberPort.class);
 
     private MemberPort() {}
 
-    /** Returns the settings of that port, which are those that a file gave it, in either of Hazelcast's two forms. */
+    /**
+     * Returns the config of the member port, preserving the settings from a config file in either of Hazelcast's two
+     * network formats.
+     */
     static ServerSocketEndpointConfig only(Config config) {
         AdvancedNetworkConfig advanced = config.getAdvancedNetworkConfig();
         if (!advanced.isEnabled()) {
@@ -39,7 +42,10 @@ final class MemberPort {
         return others;
     }
 
-    /** With the encryption that this edition refuses to start with: whoever asks for it must not run without it. */
+    /**
+     * Also copies the encryption settings, with which this edition fails to start: a broker configured for encryption
+     * must not run without it.
+     */
     @SuppressWarnings("deprecation")
     private static void takeOver(NetworkConfig from, AdvancedNetworkConfig to) {
         ServerSocketEndpointConfig port = new ServerSocketEndpointConfig()

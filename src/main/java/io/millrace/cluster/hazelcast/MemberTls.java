@@ -6,23 +6,22 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
 
 /**
- * How members prove to each other that they belong together. Immutable.
+ * The mutual TLS configuration between members. Immutable.
  *
- * @param contexts the present one, asked for each connection: with the certificate of this node, and the authorities whose word counts for
- *     the others
- * @param required false while a cluster changes to TLS: then nodes without it are members, too
+ * @param contexts supplies the current context for each connection, with this broker's certificate and the trusted CAs
+ * @param required false while a cluster is migrating to TLS, so that plaintext brokers can still be members
  */
 public record MemberTls(Supplier<SSLContext> contexts, boolean required) {
     private static final String[] PROTOCOLS = {"TLSv1.3"};
 
-    /** The first one is fast where the JVM has no compiler for AES. */
+    /** The first cipher is fast on a JVM without AES intrinsics. */
     private static final String[] CIPHERS = {"TLS_CHACHA20_POLY1305_SHA256", "TLS_AES_128_GCM_SHA256"};
 
     SSLContext context() {
         return contexts.get();
     }
 
-    /** For one connection; both sides show their certificates. */
+    /** Creates the engine for one connection. Both sides must present a certificate. */
     SSLEngine engine(boolean client) {
         SSLEngine engine = context().createSSLEngine();
         engine.setUseClientMode(client);

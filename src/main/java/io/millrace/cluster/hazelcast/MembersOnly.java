@@ -13,27 +13,29 @@ import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 
 /**
- * Stands between the cluster's table of who hears an address and the event bus, which remembers what it read there until it is told of a
- * change.
+ * Filters the cluster's subscription map for the event bus, which caches each lookup until it is notified of a change.
  *
- * <p>A node that leaves is taken from the table by those that see it go. A process that was killed while they were apart may stay in it for
- * good, and would get every second message for the one that took its place: so only members count. And nobody tells of entries that were lost
- * with the nodes that kept them, or that came with another half of the cluster: the event bus would send to a dead process for ever. So it
- * is made to read again whenever that may be so.
+ * <p>A departing broker's subscriptions are removed by the members that see it leave. A process killed during a network
+ * partition can stay in the map permanently, and would receive every other message meant for its replacement, so
+ * subscriptions of non-members are ignored. There is also no notification for entries that were lost with their owners
+ * or that arrived in a split-brain merge, so the event bus could send to a dead process forever. Its cache is
+ * invalidated whenever that may have happened.
  *
- * <p>The table also loses what is true: whoever took a node for dead removes its entries, perhaps minutes after it is back, and it cannot say
- * them again while the table is silent. So a process that has heard an address of its own node hears it for as long as it is a member.
+ * <p>The map also loses valid entries. A member that considered a broker dead may remove its entries minutes after it
+ * has rejoined, and the broker cannot restore them while the map is unresponsive. A process that once subscribed to an
+ * address of its own broker is therefore treated as subscribed for as long as it is a member.
  *
- * <p>Thread-safe because its collections are concurrent. Bounded by the addresses that this node sends to, and those of nodes.
+ * <p>Thread-safe because its collections are concurrent. Bounded by the addresses that this broker sends to, plus the
+ * per-broker addresses.
  */
 final class MembersOnly implements RegistrationListener {
     private final RegistrationListener eventBus;
     private final Supplier<? extends Collection<String>> members;
 
-    /** What the event bus may remember. */
+    /** The addresses that the event bus may have cached. */
     private final Set<String> read = ConcurrentHashMap.newKeySet();
 
-    /** Who was last known to hear each address that names a node. */
+    /** The last known subscribers of each per-broker address. */
     private final Map<String, List<RegistrationInfo>> lastHearers = new ConcurrentHashMap<>();
 
     MembersOnly(RegistrationListener eventBus, Supplier<? extends Collection<String>> members) {
@@ -41,12 +43,12 @@ final class MembersOnly implements RegistrationListener {
         this.members = members;
     }
 
-    /** The event bus reads who hears an address, and will remember it. */
+    /** Records that the event bus is looking up an address and will cache the result. */
     void reads(String address) {
         read.add(address);
     }
 
-    /** Who hears an address, given what the table says. */
+    /** Returns the effective subscribers of an address, given its entries in the map. */
     List<RegistrationInfo> of(String address, List<RegistrationInfo> listed) {
         List<RegistrationInfo> hearers = ofMembers(listed);
         if (hearers.isEmpty()) {
@@ -71,23 +73,23 @@ final class MembersOnly implements RegistrationListener {
                 new RegistrationUpdateEvent(event.address(), of(event.address(), event.registrations())));
     }
 
-    /** What was read may be wrong now, and nobody will tell: it is read again when it is next needed. */
+    /** Invalidates all cached lookups, which may have become stale without a notification. */
     @Override
     public void registrationsLost() {
         Set.copyOf(read).forEach(this::forget);
         eventBus.registrationsLost();
     }
 
-    /** The same for the addresses of some nodes. */
+    /** Invalidates the cached lookups for the addresses of the given brokers. */
     void forgetOf(IntPredicate nodes) {
         Set.copyOf(read).stream()
                 .filter(address -> BusAddress.nodeOf(address).stream().anyMatch(nodes))
                 .forEach(this::forget);
     }
 
-    /** The same for one address. */
+    /** Invalidates the cached lookup for one address. */
     void forget(String address) {
-        read.remove(address); // Before it is forgotten there: who reads it from then on notes it again.
+        read.remove(address); // Before the eviction, so that a later lookup records it again.
         eventBus.registrationsUpdated(new RegistrationUpdateEvent(address, List.of()));
     }
 

@@ -16,10 +16,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Where the other nodes of this cluster were when this one last saw them, in a file. Lists of addresses may differ from node to node, as in a
- * cluster that has grown: after a stop of all, those that come back may name none of each other.
+ * A file with the last known addresses of the other brokers. Seed lists can differ between brokers, for example after
+ * the cluster has grown, so after a full shutdown the brokers that restart may not list each other.
  *
- * <p>Read by any thread, written by one at a time.
+ * <p>Any thread may read; one thread at a time may write.
  */
 public final class MetNodes {
     private static final Logger LOG = LoggerFactory.getLogger(MetNodes.class);
@@ -33,7 +33,7 @@ public final class MetNodes {
         this.places = places;
     }
 
-    /** Those that were noted in a log directory; none where the file is missing, or no file of this kind. */
+    /** Loads the addresses stored in a log directory. There are none if the file is missing or not in this format. */
     public static MetNodes in(Path directory) throws IOException {
         Path file = directory.resolve(FILE_NAME);
         Map<Integer, String> places = new TreeMap<>();
@@ -57,10 +57,10 @@ public final class MetNodes {
     }
 
     /**
-     * Notes where members are.
+     * Stores the addresses of the current members.
      *
-     * @param members addresses by node id
-     * @param registered all nodes of the cluster: what is known of others is forgotten
+     * @param members addresses by node ID
+     * @param registered all registered brokers; the addresses of any others are dropped
      */
     public void note(Map<Integer, String> members, Set<Integer> registered) {
         Map<Integer, String> next = new TreeMap<>(places);
@@ -73,7 +73,7 @@ public final class MetNodes {
                 .map(place -> place.getKey() + " " + place.getValue() + "\n")
                 .collect(Collectors.joining());
         try {
-            // What a power cut takes is noted again with the next change, and no promise rests on it.
+            // An update lost in a power failure is rewritten on the next change; no guarantee depends on it.
             FileReplacement.write(file, ByteBuffer.wrap(lines.getBytes(StandardCharsets.UTF_8)), Durability.CONTENT);
             places = next;
         } catch (IOException failed) {

@@ -13,36 +13,36 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets nodes meet whose lists of addresses differ in length. Hazelcast joins members of one name only, and a node's name ends with the
- * number of nodes that a head register takes by its list. Where journals elect, and where nobody has a register yet, that end means
- * nothing.
+ * Lets brokers join each other even if their seed lists differ in length. Hazelcast requires equal cluster names, and
+ * the name ends with the CP member count derived from the seed list. That suffix is irrelevant once the quorum uses
+ * leader election, or if no member has a register yet.
  *
- * <p>A node keeps its name, whomever it joins, so that nodes of versions that compare the whole of it find theirs as ever. Instead this
- * looks at each message by which somebody wants to join, before Hazelcast does, and puts the own name in place of one that is as good.
- * Goes with {@code cluster.register}.
+ * <p>A broker keeps its own name whichever cluster it joins, so that older versions, which compare the full name, still
+ * find their peers. Instead, this class intercepts each join message before Hazelcast handles it and replaces an
+ * equivalent name with the local one. To be removed with {@code cluster.register}.
  *
- * <p>Thread-safe: what it goes by is set once each, its member before anything can be received.
+ * <p>Thread-safe: each field is set once, and the member is set before any message can arrive.
  */
 final class NameCheck implements ManagedContext {
     private volatile @Nullable Node node;
     private volatile boolean elects;
 
-    /** @param elects whether this node's history is one of elections already */
+    /** @param elects whether this broker's metadata log has already switched to leader election */
     NameCheck(boolean elects) {
         this.elects = elects;
     }
 
-    /** Begins to look, for this member. */
+    /** Starts intercepting join messages for this member. */
     void begin(Node member) {
         node = member;
     }
 
-    /** This node's history is one of elections from now on, whatever its members once needed. */
+    /** Called when this broker's metadata log switches to leader election, whatever its members required before. */
     void onElections() {
         elects = true;
     }
 
-    /** Hazelcast hands over each object that it has read. */
+    /** Called by Hazelcast for each object that it deserializes. */
     @Override
     public Object initialize(Object received) {
         Node member = node;
@@ -58,7 +58,7 @@ final class NameCheck implements ManagedContext {
         return received;
     }
 
-    /** Whether names are the same but for what a register makes of the lists. */
+    /** Returns whether the names are equal apart from the CP member count suffix. */
     static boolean isOfOneCluster(String name, String otherName) {
         return HazelcastTuning.withoutCpMemberCount(name).equals(HazelcastTuning.withoutCpMemberCount(otherName));
     }
@@ -68,7 +68,10 @@ final class NameCheck implements ManagedContext {
                 .anyMatch(one -> HazelcastMembership.hasRegister(one.getAttributes()));
     }
 
-    /** Only who asks to be let in tells; questions before that, and those of one cluster to another, bind nobody. */
+    /**
+     * Only a join request shows whether the sender uses a register. Earlier discovery messages and split-brain probes
+     * are non-binding.
+     */
     private static boolean asksForOne(JoinMessage message) {
         return message instanceof JoinRequest request && HazelcastMembership.hasRegister(attributes(request));
     }
@@ -77,7 +80,7 @@ final class NameCheck implements ManagedContext {
         return request.getAttributes() == null ? Map.of() : request.getAttributes();
     }
 
-    /** What else Hazelcast compares is the same at all nodes, or of no matter here. */
+    /** The other fields that Hazelcast compares are equal on all brokers, or irrelevant here. */
     private static void copy(ConfigCheck from, ConfigCheck to, InternalSerializationService bytes) {
         try (BufferObjectDataOutput out = bytes.createObjectDataOutput()) {
             from.writeData(out);

@@ -16,8 +16,9 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * The nodes of the list of addresses: a cluster is founded when each entry is there, and no fewer nodes than a number. What names
- * mean is asked anew each time, so this may take a while. Thread-safe, as Hazelcast's view is.
+ * The brokers in the seed list, as the initial voters. A cluster is bootstrapped once every entry has joined and a
+ * minimum broker count is reached. Names are resolved on every call, which can be slow. Thread-safe because Hazelcast's
+ * view is.
  */
 final class NamedNodes implements Founders {
     private final Cluster cluster;
@@ -26,8 +27,8 @@ final class NamedNodes implements Founders {
     private final Founders number;
 
     /**
-     * @param own where this node listens: many systems know themselves by another address than the others do
-     * @param least how many nodes it takes whatever the list says, since one name may stand for many
+     * @param own this broker's bind address; many hosts resolve their own name differently than others do
+     * @param least the minimum number of brokers regardless of the list, since one name may resolve to many hosts
      */
     NamedNodes(Cluster cluster, List<String> entries, InetSocketAddress own, int least) {
         this.cluster = cluster;
@@ -52,10 +53,11 @@ final class NamedNodes implements Founders {
     }
 
     /**
-     * A node of the list that is there, but no member beside this one. Hazelcast makes one cluster of two only where one's oldest member
-     * is named by the other's: a node that began alone would never meet the younger ones that its list names.
+     * Returns a listed broker that is running but is not a member of this cluster. Hazelcast merges two clusters only
+     * if the oldest member of one is listed by the oldest member of the other, so a broker that started alone would
+     * never find the younger members in its list.
      *
-     * @param answers whether a node listens at an address
+     * @param answers tests whether a broker listens at an address
      */
     Optional<InetSocketAddress> outside(Predicate<InetSocketAddress> answers) {
         Set<InetSocketAddress> here = places(node -> true);
@@ -79,7 +81,7 @@ final class NamedNodes implements Founders {
         return places;
     }
 
-    /** Says that two entries are one node, which nobody would look for. */
+    /** Reports two entries that resolve to the same broker, a mistake that is hard to spot. */
     private String sameMachines() {
         Map<InetSocketAddress, String> known = new HashMap<>();
         for (String entry : entries) {

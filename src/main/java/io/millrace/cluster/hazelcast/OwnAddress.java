@@ -5,9 +5,9 @@ import com.hazelcast.spi.MemberAddressProvider;
 import java.net.InetSocketAddress;
 
 /**
- * Tells Hazelcast where this node listens. Immutable.
+ * Provides Hazelcast with this broker's bind address and public address. Immutable.
  *
- * @param told address under which the others reach it, where that is another one
+ * @param told the address at which the other brokers reach it, which may differ from the bind address
  */
 record OwnAddress(InetSocketAddress bound, InetSocketAddress told) implements MemberAddressProvider {
     @Override

@@ -8,32 +8,37 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * Notices a member that takes over partitions of one that is gone, and never comes to an end with it. No member knows then who has these
- * partitions, among them the subscriptions of the event bus, so that the whole cluster stands still.
+ * Detects a stuck Hazelcast partition promotion, in which a member starts taking over the partitions of a departed one
+ * and never finishes. Those partitions, which include the event bus subscriptions, then have no known owner, and the
+ * whole cluster stalls.
  *
- * <p>Taking over has three steps, and Hazelcast drops the next one when more than {@code hazelcast.max.no.heartbeat.seconds} went by since
- * the first: because the process was frozen or starved in between, or because its clock jumped. What only the last step gives back is
- * held for good, and every further attempt is told that another one is under way. Only a new member helps.
+ * <p>A promotion has three steps. Hazelcast drops the next step if more than {@code hazelcast.max.no.heartbeat.seconds}
+ * has passed since the first, because the process was frozen or starved, or its clock jumped. The permit that only the
+ * last step releases is then held forever, and every later attempt is rejected as concurrent. Only restarting the
+ * member helps.
  *
- * <p>Confined to one context of Vert.x.
+ * <p>Confined to one Vert.x context.
  */
 final class PromotionWatch {
     private static final long LOOK_MS = 2_000;
 
-    /** Looks in a row that find a takeover under way, which takes milliseconds. Looks and no time, since a frozen process must count none. */
+    /**
+     * The number of consecutive checks that must find a promotion in progress; one normally takes milliseconds. Counts
+     * checks rather than time, so that time spent frozen does not count.
+     */
     static final int PATIENCE = 6;
 
     private final BooleanSupplier underWay;
     private final Consumer<String> onStuck;
     private int found;
 
-    /** @param onStuck told, as part of a sentence, of a takeover that does not end, once */
+    /** @param onStuck called once, with a sentence fragment, when a promotion is stuck */
     PromotionWatch(BooleanSupplier underWay, Consumer<String> onStuck) {
         this.underWay = underWay;
         this.onStuck = onStuck;
     }
 
-    /** Looks every two seconds from now on, until Vert.x closes. */
+    /** Checks every two seconds until Vert.x closes. */
     void start(Vertx vertx) {
         vertx.setPeriodic(LOOK_MS, ignored -> look());
     }
@@ -45,7 +50,10 @@ final class PromotionWatch {
         }
     }
 
-    /** Whether a member is taking over partitions at this moment. Whoever wants to begin with it while this looks tries again. */
+    /**
+     * Returns whether the member is currently promoting partitions. A promotion that tries to start during this check
+     * is retried.
+     */
     static boolean isTakingOver(HazelcastInstance instance) {
         MigrationManager migrations = ((HazelcastInstanceProxy) instance)
                 .getOriginal()

@@ -22,30 +22,31 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Finds the cluster of the others, or begins one, and takes this one over to another. The questions and answers are Hazelcast's, so
- * that its own joiner may be at the other end. But it asks every second only, loses the first question, since nobody is connected yet,
- * and takes the silence of one that has just started, or is frozen, for a no, after ten seconds and again and again.
+ * A faster Hazelcast joiner: joins an existing cluster or starts one, and merges this cluster into another. It uses
+ * Hazelcast's own messages, so it interoperates with the stock joiner. The stock joiner polls only once per second,
+ * loses its first request because no connection is open yet, and repeatedly treats ten seconds of silence from a
+ * starting or frozen member as a rejection.
  *
- * <p>Used by one thread of Hazelcast's at a time; whether it claims to be the master is read by any.
+ * <p>Used by one Hazelcast thread at a time. Any thread may read whether it claims mastership.
  */
 class QuickJoiner extends TcpIpJoiner {
-    /** A round: the others are asked, and then heard. */
+    /** The duration of one round of sending requests and waiting for responses. */
     private static final long ROUND_MS = 200;
 
-    /** A master that has not let this node in by then is perhaps none any more. */
+    /** A master that has not admitted this broker after this many rounds may no longer be the master. */
     private static final int MASTER_ROUNDS = 15;
 
     private static final int REQUEST_ROUNDS = 5;
 
-    /** Who was not reached by then is no part of what begins; he finds it by himself. */
+    /** A member not reached after this many rounds is left out of the new cluster, and finds it later on its own. */
     private static final int SILENCE_ROUNDS = 50;
 
-    /** Who could have begun until then does not. */
+    /** After this many rounds, stop deferring to a member that has priority to start the cluster. */
     private static final int TURN_ROUNDS = 2 * SILENCE_ROUNDS;
 
     private static final int ANSWER_SECONDS = 2;
 
-    /** Who does not hear of a merge in time finds the other cluster by itself. */
+    /** A member that is not notified of a merge in time finds the other cluster on its own. */
     private static final int TOLD_WITHIN_SECONDS = 2;
 
     private volatile boolean claims;
@@ -59,7 +60,7 @@ class QuickJoiner extends TcpIpJoiner {
         return claims;
     }
 
-    /** Returns once this node is in a cluster, or it took too long. */
+    /** Returns once this broker has joined a cluster, or the join has timed out. */
     @Override
     public void doJoin() {
         Optional<Address> called = Optional.ofNullable(getTargetAddress());
@@ -74,7 +75,7 @@ class QuickJoiner extends TcpIpJoiner {
                 } else if (master.isEmpty()) {
                     askForMaster(others);
                 }
-                clusterService.blockOnJoin(ROUND_MS); // or until there is news of a master
+                clusterService.blockOnJoin(ROUND_MS); // or until a master is reported
                 others.removeIf(this::isThisNode);
                 if (clusterService.isJoined()) {
                     return;
@@ -95,7 +96,7 @@ class QuickJoiner extends TcpIpJoiner {
         others.stream().filter(other -> !isBlacklisted(other)).forEach(clusterJoinManager::sendMasterQuestion);
     }
 
-    /** Whether this node is the one that begins a cluster: nobody else is there, or all that are agree. */
+    /** Returns whether this broker may start a cluster: no other member is reachable, or all reachable ones agree. */
     private boolean mayBegin(Collection<Address> others, int round) {
         List<Address> there = new ArrayList<>();
         for (Address other : others) {
@@ -104,7 +105,7 @@ class QuickJoiner extends TcpIpJoiner {
             if (known.isPresent()
                     && known.get().hashCode() < node.getThisAddress().hashCode()
                     && round < TURN_ROUNDS) {
-                return false; // it is his turn
+                return false; // the other member has priority
             } else if (known.isPresent()) {
                 there.add(other);
             } else if (!isBlacklisted(other) && round < SILENCE_ROUNDS) {
@@ -122,7 +123,7 @@ class QuickJoiner extends TcpIpJoiner {
                         != null;
     }
 
-    /** The address by which a node that has introduced itself is compared with others. */
+    /** Returns the primary address of a member that has identified itself, which is used to compare members. */
     private Optional<Address> nameOf(Address other) {
         LocalAddressRegistry addresses = node.getLocalAddressRegistry();
         return Optional.ofNullable(addresses.uuidOf(other)).map(addresses::getPrimaryAddress);
@@ -153,9 +154,9 @@ class QuickJoiner extends TcpIpJoiner {
     }
 
     /**
-     * Tells the members of this cluster to go over to another one, and goes itself. Hazelcast would freeze the cluster before. A member
-     * that then does not hear of the merge, because it is cut off or frozen itself at that moment, stays like that for good: it takes
-     * nobody in and joins nobody.
+     * Tells this cluster's members to merge into another cluster, then merges itself. Unlike Hazelcast, it does not
+     * freeze the cluster state first. A member that missed the merge because it was partitioned or paused would stay
+     * frozen permanently, neither accepting members nor joining others.
      */
     @Override
     protected void startClusterMerge(Address target, int unused) {

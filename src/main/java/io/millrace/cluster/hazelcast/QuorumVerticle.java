@@ -32,11 +32,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The worker that drives this node's {@link QuorumNode}: event bus messages, membership and ticks come in on its context, which alone
- * touches the journal. So a leader whose disk is stuck says nothing, and is replaced. Its obstacle is read by any thread.
+ * The worker that drives this broker's {@link QuorumNode}. Event bus messages, membership changes and ticks all run on
+ * its context, the only one that accesses the metadata log. A leader with a stalled disk therefore stops sending
+ * heartbeats and is replaced. Any thread may call {@link #obstacle()}.
  *
- * <p>Messages carry the incarnations of sender and receiver, so that what was meant for a process does not reach the one
- * that came after it, and the identity of the sender's cluster.
+ * <p>Messages carry the sender's cluster ID and the incarnations of sender and receiver, so that a message for one
+ * process is never delivered to its successor.
  */
 final class QuorumVerticle extends VerticleBase implements QuorumNode.Outside {
     private static final Logger LOG = LoggerFactory.getLogger(QuorumVerticle.class);
@@ -47,7 +48,10 @@ final class QuorumVerticle extends VerticleBase implements QuorumNode.Outside {
     private static final long TICK_MS = 100;
     private static final long TELL_AGAIN_MS = 60_000;
 
-    /** Who cannot write its journal for so long follows nobody, and would go on to lead partitions that others could. */
+    /**
+     * How long metadata log writes may keep failing before a restart. Such a broker applies no metadata, and would keep
+     * leading partitions that others could take over.
+     */
     private static final long JOURNAL_PATIENCE_MS = 10_000;
 
     private static final long LOOK_MS = 1_000;
@@ -62,7 +66,7 @@ final class QuorumVerticle extends VerticleBase implements QuorumNode.Outside {
     private final Clock clock;
     private final Consumer<ClusterState> onEffective;
     private final Runnable onReady;
-    /** Empty where journals elect already. */
+    /** Empty if the quorum already uses leader election. */
     private final Optional<RegisterDriver> register;
 
     private final QuorumNode node;
@@ -120,8 +124,8 @@ final class QuorumVerticle extends VerticleBase implements QuorumNode.Outside {
     }
 
     /**
-     * Messages come in on an event loop, so that those that wait for a slow disk can be counted. Nothing is said to others before
-     * it can be answered: whoever was heard is asked for its word.
+     * Receives messages on an event loop, so that the backlog behind a slow disk can be counted. This broker sends
+     * nothing before it can receive, because any broker that has been heard from is asked for its vote.
      */
     private Future<Void> consume() {
         Promise<Void> consuming = Promise.promise();
@@ -134,7 +138,7 @@ final class QuorumVerticle extends VerticleBase implements QuorumNode.Outside {
         return consuming.future();
     }
 
-    /** On an event loop, which no disk holds up. */
+    /** Runs on an event loop, which disk I/O cannot block. */
     private void lookFromOutside() {
         if (watch.look() && wasReady && !stopped) {
             vertx.cancelTimer(watchTimer);
@@ -159,23 +163,29 @@ final class QuorumVerticle extends VerticleBase implements QuorumNode.Outside {
         return begun == null ? Future.succeededFuture() : begun.unregister().recover(this::alreadyOut);
     }
 
-    /** Of a cluster that this node is not in any more, because the others gave it up, it cannot take leave in order. */
+    /** A broker that the other members have already evicted cannot leave gracefully. */
     private Future<Void> alreadyOut(Throwable failure) {
         LOG.info("Node {} left without taking its address back: {}", nodeId, failure.toString());
         return Future.succeededFuture();
     }
 
-    /** What keeps this node from knowing or changing the metadata; empty when nothing does. Any thread. */
+    /** Returns why this broker cannot read or change the metadata; empty if it can. Callable from any thread. */
     String obstacle() {
         return obstacle;
     }
 
-    /** What this version cannot follow; nothing comes of waiting then. Any thread. */
+    /**
+     * Returns the error if the metadata requires a newer version, in which case waiting is futile. Callable from any
+     * thread.
+     */
     Optional<NewerVersionException> newer() {
         return newer;
     }
 
-    /** The others have gone on without this version. It must not stay among them: who cannot follow keeps them from commits. */
+    /**
+     * The cluster uses metadata that this version does not support. This broker must leave, because it would hold up
+     * commits.
+     */
     private void onNewer(NewerVersionException unknown) {
         if (newer.isEmpty()) {
             newer = Optional.of(unknown);
@@ -184,7 +194,7 @@ final class QuorumVerticle extends VerticleBase implements QuorumNode.Outside {
         }
     }
 
-    /** Takes a proposal, from any thread. */
+    /** Submits a proposal. Callable from any thread. */
     void propose(Proposal proposal) {
         context.runOnContext(arrived -> guarded(() -> node.propose(proposal)));
     }
@@ -208,7 +218,10 @@ final class QuorumVerticle extends VerticleBase implements QuorumNode.Outside {
         look();
     }
 
-    /** Its process ends its part in the cluster, so that others lead, and waits for the disk. */
+    /**
+     * If writes keep failing, requests a restart: the process leaves the cluster so that others take over, and waits
+     * for the disk.
+     */
     private void lookAtJournal() {
         if (!journal.isFailing()) {
             journalFailsSinceMs = NEVER;
@@ -222,7 +235,7 @@ final class QuorumVerticle extends VerticleBase implements QuorumNode.Outside {
         }
     }
 
-    /** Tells what has changed about this node's part in the metadata. */
+    /** Reports changes in this broker's quorum status. */
     private void look() {
         String here = strangers.obstacle(node.obstacle(), membership.members().values());
         if (!here.equals(obstacle)) {
@@ -235,7 +248,7 @@ final class QuorumVerticle extends VerticleBase implements QuorumNode.Outside {
         }
     }
 
-    /** On any thread, also when this has stopped already and its worker is gone. */
+    /** Called on any thread, possibly after this verticle has stopped and its worker is gone. */
     private void onMembersChange() {
         if (!stopped) {
             context.runOnContext(changed -> onMembers());
@@ -253,7 +266,7 @@ final class QuorumVerticle extends VerticleBase implements QuorumNode.Outside {
 
     private void onMessage(MultiMap headers, Buffer body) {
         if (!hazelcast.isRunning()) {
-            return; // What has waited is of no use to a node that starts again.
+            return; // Queued messages are useless to a broker that is restarting.
         }
         Map<Integer, UUID> members = membership.members();
         Optional<Integer> sender = members.entrySet().stream()
@@ -261,7 +274,7 @@ final class QuorumVerticle extends VerticleBase implements QuorumNode.Outside {
                 .map(Map.Entry::getKey)
                 .findFirst();
         if (sender.isEmpty() || !String.valueOf(members.get(nodeId)).equals(headers.get(TO))) {
-            return; // of or for a process that is gone
+            return; // from or to a process that is gone
         }
         String cluster = Optional.ofNullable(headers.get(CLUSTER)).orElse("");
         if (strangers.isOfThisCluster(sender.get(), members.get(sender.get()), cluster, node.clusterId())) {
@@ -308,19 +321,22 @@ final class QuorumVerticle extends VerticleBase implements QuorumNode.Outside {
         onEffective.accept(state);
     }
 
-    /** A journal that cannot be written acknowledges nothing; the next message or tick tries again, and somebody else leads. */
+    /**
+     * If the metadata log cannot be written, acknowledges nothing and resigns leadership. The next message or tick
+     * retries.
+     */
     private void guarded(RegisterDriver.Turn turn) {
         try {
             turn.run();
         } catch (IOException failed) {
-            if (!stopped) { // Then it is closed.
+            if (!stopped) { // After a stop, the log is closed.
                 tellOfJournal(FileReasons.of(failed), FileReasons.remedy(failed));
                 node.resign("its metadata journal cannot be written: " + journalTrouble);
             }
         }
     }
 
-    /** The next turn fails as well, a fraction of a second later. */
+    /** Rate-limits the error, because the next attempt fails too, a fraction of a second later. */
     private void tellOfJournal(String trouble, String remedy) {
         if (!trouble.equals(journalTrouble) || nowMs() - toldOfJournalMs >= TELL_AGAIN_MS) {
             journalTrouble = trouble;

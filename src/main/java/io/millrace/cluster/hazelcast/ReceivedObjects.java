@@ -7,17 +7,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides which Java objects this process takes from the network. Hazelcast makes objects of what arrives at the port between
- * nodes before it knows who sent it, and other classes than its own and the JDK's plainest ones are of use to attackers alone.
+ * The process-wide Java deserialization filter. Hazelcast deserializes data from the cluster port before it knows the
+ * sender, and only an attacker needs classes other than Hazelcast's own and basic JDK types.
  *
- * <p>Thread-safe because what it remembers is. Bounded by {@link #NAMED_MAX}.
+ * <p>Thread-safe because its state is. Bounded by {@link #NAMED_MAX}.
  */
 public final class ReceivedObjects implements ObjectInputFilter {
     private static final Logger LOG = LoggerFactory.getLogger(ReceivedObjects.class);
 
     private static final String ALLOWED = "com.hazelcast.**;java.lang.*;java.util.*;maxdepth=20;maxarray=100000;!*";
 
-    /** Threads of the JDK's remote management, where somebody switched it on; it has a login and filters of its own. */
+    /** The threads of remote JMX, if it is enabled. It has its own authentication and filters. */
     private static final String MANAGEMENT_THREADS = "RMI Runtime";
 
     private static final int NAMED_MAX = 100;
@@ -25,7 +25,10 @@ public final class ReceivedObjects implements ObjectInputFilter {
     private final ObjectInputFilter allowed = Config.createFilter(ALLOWED);
     private final Set<String> named = ConcurrentHashMap.newKeySet();
 
-    /** Puts a filter in force for the whole process, unless there is one: the operator's own is {@code -Djdk.serialFilter}. */
+    /**
+     * Installs the filter for the whole process, unless one is already set, such as the operator's {@code
+     * -Djdk.serialFilter}.
+     */
     public static void filter() {
         if (Config.getSerialFilter() == null) {
             Config.setSerialFilter(new ReceivedObjects());
@@ -46,7 +49,7 @@ public final class ReceivedObjects implements ObjectInputFilter {
         return group != null && MANAGEMENT_THREADS.equals(group.getName());
     }
 
-    /** Each kind once: whoever sends one can send millions. */
+    /** Logs each rejected class only once, since a sender can send millions of objects. */
     private void name(FilterInfo input) {
         String what = input.serialClass() == null
                 ? "an object that is too deep or too large"

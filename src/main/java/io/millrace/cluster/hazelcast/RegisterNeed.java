@@ -3,18 +3,18 @@ package io.millrace.cluster.hazelcast;
 import io.millrace.cluster.quorum.JournalState;
 
 /**
- * Whether a node takes part in the head register of the way before journals elected. Goes with {@code cluster.register}; then no node
- * has a CP subsystem.
+ * Whether a broker participates in the head register of the legacy protocol. To be removed with {@code
+ * cluster.register}, after which no broker runs a CP subsystem.
  */
 public enum RegisterNeed {
-    /** Its history is of elections. */
+    /** The metadata log has switched to leader election. */
     NEVER,
-    /** It has no history of a cluster yet, and goes by what it meets. */
+    /** The broker has no cluster metadata yet, and does what the members it finds do. */
     WHERE_OTHERS_DO,
-    /** Its history is ordered by the register. */
+    /** The metadata log is ordered by the register. */
     ALWAYS;
 
-    /** What the journal of a node asks for. */
+    /** Returns the mode that a broker's metadata log requires. */
     public static RegisterNeed of(JournalState journal) {
         if (journal.state().journalsElect()) {
             return NEVER;

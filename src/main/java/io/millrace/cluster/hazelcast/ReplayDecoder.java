@@ -4,7 +4,10 @@ import com.hazelcast.internal.networking.HandlerStatus;
 import com.hazelcast.internal.networking.InboundHandler;
 import java.nio.ByteBuffer;
 
-/** Gives Hazelcast's own decoders the first bytes of a connection, which were read to see what it is, and then all others. */
+/**
+ * Replays to Hazelcast's decoders the first bytes of a connection, which were read to detect its protocol, then passes
+ * the rest through.
+ */
 final class ReplayDecoder extends InboundHandler<ByteBuffer, ByteBuffer> {
     private final ByteBuffer begun;
 

@@ -7,16 +7,16 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Where a node of the cluster is said to be, as somebody wrote it: {@code host:port}, {@code 10.0.0.1:5701},
- * {@code [::1]:5701}. Immutable; what a name means is asked anew each time.
+ * The configured address of a broker: {@code host:port}, {@code 10.0.0.1:5701} or {@code [::1]:5701}. Immutable. The
+ * host name is resolved on every use.
  */
 public record SeedAddress(String host, int port) {
     private static final int PORT_MAX = 65_535;
 
-    /** Hazelcast's own way to write several addresses, such as {@code 10.0.0.1-3}. */
+    /** Hazelcast's syntax for an address range, such as {@code 10.0.0.1-3}. */
     private static final Pattern RANGE = Pattern.compile("[0-9.*-]*[*-][0-9.*-]*");
 
-    /** Empty when the text is none. */
+    /** Returns empty if the text is not a valid address. */
     public static Optional<SeedAddress> parse(String text) {
         int colon = text.lastIndexOf(':');
         if (colon <= 0) {
@@ -36,12 +36,12 @@ public record SeedAddress(String host, int port) {
         }
     }
 
-    /** Whether it stands for many addresses, of which some may be nobody's. */
+    /** Returns whether this is an address range, in which some addresses may be unused. */
     boolean isRange() {
         return RANGE.matcher(host).matches();
     }
 
-    /** The machines of that name; none when nobody knows it, which may change any time. */
+    /** Resolves the host name. Returns an empty list if it is unknown, which can change at any time. */
     public List<InetAddress> machines() {
         try {
             return List.of(InetAddress.getAllByName(host));
@@ -50,7 +50,7 @@ public record SeedAddress(String host, int port) {
         }
     }
 
-    /** An address of a machine in numbers, as Hazelcast takes it. */
+    /** Formats an IP address and port as Hazelcast expects. */
     static String inNumbers(InetAddress machine, int port) {
         String host = machine.getHostAddress();
         return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;

@@ -14,13 +14,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks for the other nodes at the addresses of the list, and asks each time what their names mean: a name may become known
- * late, stand for several machines, or move to another one. Hazelcast itself goes by the first address of a name.
+ * Discovers other brokers through the seed list, resolving the names on every attempt. A name may become resolvable
+ * late, resolve to several hosts, or move to another host. Hazelcast itself uses only the first address of a name.
  *
- * <p>Used by one thread of Hazelcast's at a time.
+ * <p>Used by one Hazelcast thread at a time.
  */
 final class SeedJoiner extends QuickJoiner {
-    /** Not this class's: under its name Hazelcast tells what it does. */
+    /** Not this class's logger, which Hazelcast uses for its own messages. */
     private static final Logger LOG = LoggerFactory.getLogger(SeedAddress.class);
 
     private final List<String> seeds;
@@ -30,10 +30,10 @@ final class SeedJoiner extends QuickJoiner {
     private boolean toldOfRefusal;
 
     /**
-     * Looks at addresses.
+     * Creates a joiner for the given seeds.
      *
-     * @param met where others were that the list may not name
-     * @param isPrivate whether this node has the key file of its cluster
+     * @param met the last known addresses of brokers that the seed list may not include
+     * @param isPrivate whether this broker has the cluster's key file
      */
     SeedJoiner(Node node, List<String> seeds, Optional<MetNodes> met, boolean isPrivate) {
         super(node);
@@ -42,7 +42,10 @@ final class SeedJoiner extends QuickJoiner {
         this.isPrivate = isPrivate;
     }
 
-    /** Every few seconds. A node that the others do not let in would be alone without knowing why. */
+    /**
+     * Called every few seconds. Logs a rejection by the other brokers, since this one would otherwise stay alone
+     * without explanation.
+     */
     @Override
     public void searchForOtherClusters() {
         if (!isPrivate && !toldOfRefusal) {

@@ -12,15 +12,15 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Notices a split of the cluster that does not heal: nodes that were members answer, and are members no more.
+ * Detects a split brain that does not heal: former members are reachable but do not rejoin.
  *
- * <p>Hazelcast makes one cluster of two within seconds once they reach each other. It cannot when a thread of its own waits for
- * good; that was seen in its migrations, at a node that had been starved for minutes. Such a node would be alone until somebody
- * starts it again.
+ * <p>Hazelcast merges two clusters within seconds once they can reach each other, unless one of its threads is blocked
+ * forever. That has been observed in its migrations, on a broker that had been starved for minutes. Such a broker would
+ * stay isolated until restarted.
  *
- * <p>The node whose side is the smaller one has to go, and of two equal ones both: so it looks whether at least as many nodes answer
- * from outside as are in its own cluster. Those that are down are on no side. Confined to one context of Vert.x; sockets are asked on a
- * worker.
+ * <p>Brokers on the smaller side must restart, and on both sides if the sizes are equal. The check is therefore whether
+ * at least as many brokers respond from outside this cluster as are in it. Brokers that are down count for neither
+ * side. Confined to one Vert.x context; sockets are probed on a worker.
  */
 final class SplitWatch {
     private static final long LOOK_MS = 5_000;
@@ -37,11 +37,11 @@ final class SplitWatch {
     private long splitSinceMs = NEVER;
 
     /**
-     * @param members how many nodes are in the cluster of this one, itself included
-     * @param departed where those were that left it
-     * @param patience how long a split may last while the others answer
-     * @param onLasting told, as part of a sentence, of one that lasts longer, again with every look
-     * @param answers whether a node is there and takes members; asked on a worker
+     * @param members the size of this broker's cluster, including itself
+     * @param departed the addresses of the brokers that left it
+     * @param patience how long a split may last while the other side is reachable
+     * @param onLasting called with a sentence fragment on every check once a split has lasted longer
+     * @param answers tests whether a broker is running and accepts members; called on a worker
      */
     SplitWatch(
             Vertx vertx,
@@ -60,12 +60,12 @@ final class SplitWatch {
         this.answers = answers;
     }
 
-    /** Looks every few seconds from now on, until Vert.x closes. */
+    /** Checks every few seconds until Vert.x closes. */
     void start() {
         vertx.setPeriodic(LOOK_MS, ignored -> look());
     }
 
-    /** Looks once, unless it does already; called on one context of Vert.x only. */
+    /** Runs one check, unless one is in progress. Must always be called on the same Vert.x context. */
     Future<Void> look() {
         Set<InetSocketAddress> outside = departed.get();
         if (outside.isEmpty()) {

@@ -6,7 +6,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Knows a member that has the data of another cluster: two of one name may meet. Confined to the context that asks. */
+/**
+ * Detects members with a different cluster ID, since two clusters with the same name can find each other. Confined to
+ * the calling context.
+ */
 final class Strangers {
     private static final Logger LOG = LoggerFactory.getLogger(Strangers.class);
 
@@ -14,7 +17,10 @@ final class Strangers {
     private String why = "";
     private @Nullable UUID process;
 
-    /** Whether a member's message counts here; the first one of each other cluster is told. Both ids are empty where unknown. */
+    /**
+     * Returns whether to accept a member's message, and logs the first message from each foreign cluster. Either ID is
+     * empty if unknown.
+     */
     boolean isOfThisCluster(int sender, @Nullable UUID incarnation, String theirs, String here) {
         if (theirs.isEmpty() || here.isEmpty() || theirs.equals(here)) {
             return true;
@@ -31,7 +37,10 @@ final class Strangers {
         return false;
     }
 
-    /** What a node waits for, whose journals may be missing only because they are of another cluster. */
+    /**
+     * Returns the reason for waiting, noting any voters that may be missing only because they belong to another
+     * cluster.
+     */
     String obstacle(String waitsFor, Collection<UUID> members) {
         return waitsFor.isEmpty() || process == null || !members.contains(process) ? waitsFor : why;
     }

@@ -9,11 +9,11 @@ import javax.net.ssl.SSLEngineResult;
 import javax.net.ssl.SSLEngineResult.HandshakeStatus;
 import javax.net.ssl.SSLException;
 
-/** Takes TLS off what a member sends, in front of Hazelcast's own decoders. Owned by the thread of the connection's reads. */
+/** Decrypts inbound TLS ahead of Hazelcast's decoders. Owned by the connection's read thread. */
 final class TlsDecoder extends InboundHandler<ByteBuffer, ByteBuffer> {
     private final SSLEngine engine;
 
-    /** Decrypted, and not yet taken by the next decoder, whose buffer may hold a few bytes only. To be read. */
+    /** Decrypted bytes not yet consumed by the next decoder, whose buffer may hold only a few. Kept in read mode. */
     private final ByteBuffer plain;
 
     TlsDecoder(SSLEngine engine) {
@@ -45,7 +45,7 @@ final class TlsDecoder extends InboundHandler<ByteBuffer, ByteBuffer> {
         }
     }
 
-    /** Returns whether there was a whole record. */
+    /** Returns whether a complete record was available. */
     private boolean decrypt() throws SSLException, EOFException {
         plain.clear();
         SSLEngineResult result = engine.unwrap(src, plain);
@@ -58,7 +58,7 @@ final class TlsDecoder extends InboundHandler<ByteBuffer, ByteBuffer> {
             wants = Handshake.runTasks(engine);
         }
         if (wants == HandshakeStatus.NEED_WRAP) {
-            channel.outboundPipeline().wakeup(); // New keys are answered behind whatever is being sent.
+            channel.outboundPipeline().wakeup(); // The response to a key update follows any data being sent.
         }
         return result.getStatus() == SSLEngineResult.Status.OK;
     }

@@ -8,7 +8,9 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLEngineResult;
 import javax.net.ssl.SSLEngineResult.HandshakeStatus;
 
-/** Puts TLS around what a member is sent, behind Hazelcast's own encoders. Owned by whoever runs the connection's writes. */
+/**
+ * Encrypts outbound data with TLS after Hazelcast's encoders. Owned by the thread that runs the connection's writes.
+ */
 final class TlsEncoder extends OutboundHandler<ByteBuffer, ByteBuffer> {
     private static final int RECORDS = 4;
 
@@ -23,7 +25,7 @@ final class TlsEncoder extends OutboundHandler<ByteBuffer, ByteBuffer> {
         initDstBuffer(RECORDS * engine.getSession().getPacketBufferSize());
     }
 
-    /** Both buffers are to be read before and after; what is left in the first one comes next time. */
+    /** Both buffers are in read mode on entry and exit. Bytes left in the source are handled on the next call. */
     @Override
     public HandlerStatus onWrite() throws Exception {
         dst.compact();

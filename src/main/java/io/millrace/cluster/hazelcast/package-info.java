@@ -1,7 +1,8 @@
 /**
- * The cluster's metadata over Hazelcast: membership, the head register in the CP subsystem, the upkeep of that subsystem,
- * and the store that drives {@link io.millrace.cluster.quorum.QuorumNode} with them. The only package that knows Hazelcast.
- * May depend on cluster, cluster.quorum, cluster.journal and common.
+ * Runs the cluster on Hazelcast: membership, the head register in the CP subsystem, the maintenance of that subsystem,
+ * and the store that drives {@link io.millrace.cluster.quorum.QuorumNode} with them. Apart from {@code
+ * cluster.register}, the only package that uses Hazelcast. May depend on cluster, cluster.quorum, cluster.journal and
+ * common.
  */
 @NullMarked
 package io.millrace.cluster.hazelcast;

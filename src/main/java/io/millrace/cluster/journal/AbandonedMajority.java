@@ -11,11 +11,11 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The journal of a stopped node whose cluster has lost most of its nodes for good. Only a person can know that, so only a command writes
- * here. Confined to one thread.
+ * Unsafe quorum recovery: rewrites the metadata log of a stopped broker whose cluster has permanently lost a majority
+ * of its voters. Only an operator can know that, so only a CLI command uses this class. Confined to one thread.
  */
 public final class AbandonedMajority implements AutoCloseable {
-    /** Above every term that the lost nodes may have given their word for. */
+    /** Large enough to exceed any term that the lost brokers may have voted in. */
     private static final long TERMS_BETWEEN = 1_000_000;
 
     private final MetadataJournal journal;
@@ -27,9 +27,9 @@ public final class AbandonedMajority implements AutoCloseable {
     }
 
     /**
-     * Opens the journal in the first log directory of a node.
+     * Opens the metadata log in a broker's first log directory.
      *
-     * @throws IOException with a sentence for a person, also while the node runs
+     * @throws IOException with a user-facing message, including when the broker is still running
      */
     public static AbandonedMajority open(Path directory) throws IOException {
         if (!JournalClusterStore.exists(directory)) {
@@ -40,17 +40,17 @@ public final class AbandonedMajority implements AutoCloseable {
         return new AbandonedMajority(MetadataJournal.open(directory), lastWritten);
     }
 
-    /** What the journal holds. */
+    /** Returns the contents of the metadata log. */
     public JournalState state() {
         return journal.tail();
     }
 
-    /** When the node last heard of a change. */
+    /** Returns when the broker last received a metadata change. */
     public Instant lastWritten() {
         return lastWritten;
     }
 
-    /** Makes the nodes that are left the only ones whose journals count, and commits the changes by their word. */
+    /** Makes the surviving brokers the only voters, and commits the changes in a new term. */
     public void goOnWithout(Set<Integer> lost, List<MetadataChange> changes) throws IOException {
         JournalState before = journal.tail();
         Set<Integer> left = new HashSet<>(before.voters());

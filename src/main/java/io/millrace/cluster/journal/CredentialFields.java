@@ -6,7 +6,10 @@ import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
 
-/** Bytes of a user's credential: Kafka's number of the mechanism, rounds, then salt and keys with their lengths. Stateless. */
+/**
+ * Serializes a SCRAM credential: Kafka's mechanism code, the iteration count, then the length-prefixed salt and keys.
+ * Stateless.
+ */
 final class CredentialFields {
     private CredentialFields() {}
 

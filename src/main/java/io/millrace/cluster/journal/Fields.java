@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 
-/** Bytes of the fields that metadata changes are made of: counts as int, texts as by {@code writeUTF}. Stateless. */
+/** Serializes the fields of metadata changes: counts as ints, strings as by {@code writeUTF}. Stateless. */
 final class Fields {
     private static final byte FENCED = 0;
     private static final byte ACTIVE = 1;
@@ -40,7 +40,7 @@ final class Fields {
         }
     }
 
-    /** The list grows as elements are really there, so that a damaged count costs no memory. */
+    /** Grows the list as elements are read, so that a corrupt count cannot cause a large allocation. */
     static <T> List<T> readList(DataInput in, Reader<T> reader) throws IOException {
         int count = in.readInt();
         List<T> values = new ArrayList<>();
@@ -108,7 +108,7 @@ final class Fields {
                 readList(in, DataInput::readInt));
     }
 
-    /** As journals had it when no partition could be reassigned. */
+    /** Reads the old partition format, which predates reassignments. */
     static PartitionRegistration readSettledPartition(DataInput in) throws IOException {
         return new PartitionRegistration(
                 in.readInt(),

@@ -11,10 +11,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** The store of a standalone node: its journal alone. Owned by the controller's worker. */
+/**
+ * The metadata store of a standalone broker, backed only by the local metadata log. Owned by the controller's worker.
+ */
 public final class JournalClusterStore implements ClusterStore {
     private final MetadataJournal journal;
-    /** What {@link #state} shows to other threads. */
+    /** Published to other threads through {@link #state}. */
     private volatile ClusterState state;
 
     private JournalClusterStore(MetadataJournal journal) {
@@ -22,17 +24,17 @@ public final class JournalClusterStore implements ClusterStore {
         this.state = journal.state();
     }
 
-    /** Whether a log directory has a journal. */
+    /** Returns whether the log directory contains a metadata log. */
     public static boolean exists(Path directory) {
         return Files.exists(directory.resolve(MetadataJournal.FILE_NAME));
     }
 
     /**
-     * Opens the journal in a log directory, or begins one.
+     * Opens or creates the metadata log in a log directory.
      *
-     * @param directory the first log directory; made when it is not there
-     * @throws IOException with a sentence for a person, also when another process has it open, or when it is the journal
-     *     of a node of a cluster, which alone must not change anything
+     * @param directory the first log directory; created if missing
+     * @throws IOException with a user-facing message, including when another process has the log open, or when it
+     *     belongs to a cluster member, which must not change metadata on its own
      */
     public static JournalClusterStore open(Path directory, int nodeId) throws IOException {
         MetadataJournal journal = MetadataJournal.open(directory, ClusterState.empty(nodeId));

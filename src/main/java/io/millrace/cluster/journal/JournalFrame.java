@@ -15,42 +15,42 @@ import java.util.Set;
 import java.util.zip.CRC32C;
 
 /**
- * One unit of the journal that is there wholly or not at all. Immutable.
+ * One atomic unit of the metadata log. Immutable.
  *
  * <pre>
- * length  int   bytes behind the crc
+ * length  int   number of bytes after the crc
  * crc     int   CRC32C of those bytes
- * kind    byte  1 part of a snapshot, 2 a standalone node's commit, 3 a cluster's commit, 4 a promise, 5 a summary
- * fields  1 and 2: version long of the image afterwards (the parts of a snapshot share one), changes
- *         3: stamp, stamp of the commit before, voters, changes
+ * kind    byte  1 snapshot part, 2 standalone commit, 3 quorum entry, 4 vote, 5 summary
+ * fields  1 and 2: resulting image version long (shared by the parts of a snapshot), changes
+ *         3: log position, log position of the previous entry, voters, changes
  *         4: term long
- *         5: stamp of the last commit, voters, promised term long; at the end of a snapshot of a cluster's journal
- * changes int count, then each as length int and {@link MetadataChangeCodec}'s bytes
+ *         5: log position of the last entry, voters, voted term long; ends the snapshot of a cluster member
+ * changes int count, then for each a length int and the bytes from {@link MetadataChangeCodec}
  * </pre>
  */
 sealed interface JournalFrame {
     /** Length and checksum. */
     int HEADER_BYTES = 8;
 
-    /** The kind and the shortest fields. */
+    /** The kind byte plus the smallest possible fields. */
     int MIN_BODY_BYTES = 9;
 
     /** Part of a snapshot. */
     record Snapshot(long version, List<MetadataChange> changes) implements JournalFrame {}
 
-    /** A commit of a standalone node. */
+    /** A commit by a standalone broker. */
     record Commit(long version, List<MetadataChange> changes) implements JournalFrame {}
 
-    /** A commit of a cluster. */
+    /** An entry replicated by the metadata quorum. */
     record Stamped(Entry entry) implements JournalFrame {}
 
-    /** The journal's word for a term. */
+    /** This broker's vote in a term. */
     record Promise(long term) implements JournalFrame {}
 
-    /** What the image of a snapshot does not say. */
+    /** The quorum state, which the image in a snapshot does not include. */
     record Summary(Stamp last, Set<Integer> voters, long promisedTerm) implements JournalFrame {}
 
-    /** A frame cut out of a file, and where the next one begins. */
+    /** A decoded frame and the file position of the next one. */
     record Located(JournalFrame frame, int nextPosition) {}
 
     default ByteBuffer encode() throws IOException {
@@ -98,9 +98,9 @@ sealed interface JournalFrame {
     }
 
     /**
-     * The frame at a position; empty when there is none whose checksum is right.
+     * Decodes the frame at a position; empty if there is no frame with a valid checksum.
      *
-     * @throws IOException when the checksum is right but the content is not understood
+     * @throws IOException if the checksum is valid but the content cannot be parsed
      */
     static Optional<Located> decode(byte[] file, int position) throws IOException {
         if (file.length - position < HEADER_BYTES + MIN_BODY_BYTES) {

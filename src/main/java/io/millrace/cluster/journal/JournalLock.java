@@ -8,7 +8,10 @@ import java.nio.file.StandardOpenOption;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps a second process away from a journal: it would take a commit that is being written for a torn one. Immutable. */
+/**
+ * A lock that keeps a second process from opening the metadata log, where it would mistake a write in progress for a
+ * torn one. Immutable.
+ */
 final class JournalLock implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(JournalLock.class);
     private static final String FILE_NAME = "millrace-metadata.lock";
@@ -20,9 +23,9 @@ final class JournalLock implements AutoCloseable {
     }
 
     /**
-     * Takes the lock of a directory.
+     * Acquires the lock for a directory.
      *
-     * @throws IOException with a sentence for a person when another process has it
+     * @throws IOException with a user-facing message if another process holds it
      */
     static JournalLock take(Path directory) throws IOException {
         FileChannel channel =

@@ -15,12 +15,12 @@ import java.util.OptionalLong;
 import java.util.zip.CRC32C;
 
 /**
- * The beginning of a journal file. It is written as a whole and renamed into place, so it is never half there: damage in
- * it is damage, not an unfinished write.
+ * The snapshot at the start of a metadata log file. It is written in full and then renamed into place, so an invalid
+ * snapshot always means corruption, never a torn write.
  *
  * <pre>
  * magic  8 bytes
- * end    long  position behind the snapshot's last frame
+ * end    long  position after the snapshot's last frame
  * crc    int   CRC32C of both
  * frames
  * </pre>
@@ -34,7 +34,7 @@ final class JournalSnapshot {
 
     private JournalSnapshot() {}
 
-    /** Where the snapshot of a file ends; empty when the file does not begin with one. */
+    /** Returns the end position of the file's snapshot; empty if the file does not start with one. */
     static OptionalLong endOf(byte[] file) {
         if (file.length < HEADER_BYTES
                 || !ByteBuffer.wrap(file, 0, MAGIC.length).equals(ByteBuffer.wrap(MAGIC))) {
@@ -46,9 +46,10 @@ final class JournalSnapshot {
     }
 
     /**
-     * Writes a file that is only a snapshot, forces it, and renames it to {@code path}; the caller forces the directory.
+     * Writes a file that contains only a snapshot, fsyncs it, and renames it to {@code path}. The caller must fsync the
+     * directory.
      *
-     * @return the open file, to append to
+     * @return the file, open for appending
      */
     static FileChannel write(Path path, JournalState journal, long promisedTerm) throws IOException {
         List<ByteBuffer> frames = new ArrayList<>();

@@ -25,8 +25,8 @@ import java.io.IOException;
 import java.util.Set;
 
 /**
- * Bytes of the changes that not every version follows, behind the number of their {@link ChangeKind}. A state without them is written
- * without them, so that older versions can read it. Stateless.
+ * Serializes the changes that not every version supports, each after the number of its {@link ChangeKind}. A state that
+ * does not use them is written without them, so older versions can read it. Stateless.
  */
 final class LaterChangeCodec {
     private LaterChangeCodec() {}
@@ -96,7 +96,7 @@ final class LaterChangeCodec {
         };
     }
 
-    /** Whatever comes behind it may be of a kind that this version cannot follow. */
+    /** Rejects an unsupported level, because later changes may be of kinds that this version cannot apply. */
     private static LevelRaised level(int level) throws NewerVersionException {
         if (level > ChangeKind.HIGHEST) {
             throw new NewerVersionException("the cluster has reached level " + level

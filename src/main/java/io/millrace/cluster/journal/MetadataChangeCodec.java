@@ -25,9 +25,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Bytes of one metadata change: a kind byte, then the fields in the order of {@link Fields}. Fields are only ever added
- * at the end of a kind; a change of meaning gets a new kind. Kinds 2 to 5 and 9 are from before there were clusters; they
- * are read and no longer written. Those that came later are in {@link LaterChangeCodec}. Stateless.
+ * Serializes one metadata change: a kind byte, then the fields as encoded by {@link Fields}. New fields are only ever
+ * appended to a kind; a change in meaning requires a new kind. Kinds 2 to 5 and 9 predate clustering and are read but
+ * no longer written. Newer kinds are in {@link LaterChangeCodec}. Stateless.
  */
 final class MetadataChangeCodec {
     private static final byte CLUSTER_NAMED = 1;
@@ -51,8 +51,8 @@ final class MetadataChangeCodec {
     private static final byte GROUP_CONFIG_CHANGED = 19;
 
     /**
-     * Ended logins are written as the settings of a node that there cannot be: versions that know nothing of them keep these and go on, and
-     * so nobody has to wait with logging out until all nodes are upgraded.
+     * Revoked sessions are stored as the configs of a node ID that cannot exist. Older versions retain and ignore them,
+     * so logging out works before all brokers are upgraded.
      */
     private static final int NODE_OF_SESSIONS = -2;
 

@@ -10,13 +10,16 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** All the metadata as bytes, for a copy away from the nodes; and the way from such a copy back to a journal. Stateless. */
+/**
+ * Serializes the complete metadata for a backup outside the cluster, and initializes a metadata log from such a backup.
+ * Stateless.
+ */
 public final class MetadataCopy {
     private static final int CHANGES_PER_FRAME = 1_000;
 
     private MetadataCopy() {}
 
-    /** The bytes that {@link #of} reads: frames of a journal's snapshot. */
+    /** Serializes the state as snapshot frames, which {@link #of} reads. */
     public static byte[] toBytes(ClusterState state) throws IOException {
         List<MetadataChange> changes = state.toChanges();
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
@@ -30,9 +33,9 @@ public final class MetadataCopy {
     }
 
     /**
-     * The state that the bytes were made of.
+     * Deserializes a state.
      *
-     * @throws IOException it is damaged, or a newer version wrote it
+     * @throws IOException if the bytes are corrupt or were written by a newer version
      */
     public static ClusterState of(byte[] bytes) throws IOException {
         ClusterState state = JournalState.BLANK.state();
@@ -49,10 +52,10 @@ public final class MetadataCopy {
     }
 
     /**
-     * Begins the journal of a node with a state. Nodes that begin with the same one have the same history, so that any majority of them can
-     * go on.
+     * Initializes a broker's metadata log with a state. Brokers initialized with the same state have identical logs, so
+     * any majority of them can form a quorum.
      *
-     * @param directory the first log directory, which has no journal yet
+     * @param directory the first log directory, which must not have a metadata log yet
      */
     public static void begin(Path directory, ClusterState state) throws IOException {
         try (MetadataJournal journal = MetadataJournal.open(directory)) {

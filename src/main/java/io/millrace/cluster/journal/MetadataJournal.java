@@ -23,15 +23,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The file that holds this node's metadata: a {@link JournalSnapshot}, then one frame for each commit or promise. Owned by
+ * The metadata log file of this broker: a {@link JournalSnapshot} followed by one frame per commit or vote. Owned by
  * one worker.
  *
- * <p>A standalone node numbers its commits; in a cluster they carry stamps. The journal of a standalone node goes on as
- * that of a cluster's first node, and not back.
+ * <p>Commits of a standalone broker carry only a version; in a cluster they carry a full log position. A standalone
+ * broker's log can become the log of a cluster's first member, but not the reverse.
  *
- * <p>A commit is durable when {@link #append} returns. When the commits outgrow the snapshot, a new file is written beside
- * this one and takes its place in one rename. A frame that is cut off or damaged at the end of the file was never
- * acknowledged and is cut away; damage in front of a good commit is refused, since cutting there would lose metadata.
+ * <p>A commit is durable when {@link #append} returns. When the commits outgrow the snapshot, the log is compacted into
+ * a new file that atomically replaces this one. A torn or corrupt frame at the end of the file was never acknowledged
+ * and is truncated. Corruption before a valid commit is an error, since truncating there would lose metadata.
  */
 public final class MetadataJournal implements Journal, AutoCloseable {
     static final String FILE_NAME = "millrace-metadata.journal";
@@ -40,8 +40,8 @@ public final class MetadataJournal implements Journal, AutoCloseable {
     private static final long COMPACTION_MIN_BYTES = 1 << 20;
 
     /**
-     * So much room the journal of a node of a cluster has on the disk ahead of its end, as zeros: with a full disk it must still follow the
-     * others, or it could not even hand over what it leads. Enough for thousands of commits.
+     * Space preallocated with zeros after the end of a cluster member's metadata log; enough for thousands of commits.
+     * A broker with a full disk must still replicate metadata, or it could not even hand over its leaderships.
      */
     private static final int SPARE_BYTES = 1 << 20;
 
@@ -53,7 +53,7 @@ public final class MetadataJournal implements Journal, AutoCloseable {
                     + " older copy: the others might lose what it lacks.";
 
     private final Path path;
-    /** What to do about a journal that cannot be used. */
+    /** Recovery advice for the error message if the log is unusable. */
     private final String advice;
 
     private final JournalLock lock;
@@ -64,11 +64,11 @@ public final class MetadataJournal implements Journal, AutoCloseable {
     private long promisedTerm;
     private long snapshotEnd;
     private long end;
-    /** How long the file is, with its spare room. */
+    /** The file size, including preallocated space. */
     private long allocated;
-    /** A write failed: what is behind {@link #end} must not be read back one day. */
+    /** Set after a failed write: the bytes after {@link #end} must never be replayed. */
     private boolean tailUnknown;
-    /** The file was renamed into place, but a crash might bring back the one before. */
+    /** Set while the rename of this file has not been fsynced, so that a crash could bring back the previous file. */
     private boolean renameUnsynced;
 
     private MetadataJournal(
@@ -88,21 +88,24 @@ public final class MetadataJournal implements Journal, AutoCloseable {
     }
 
     /**
-     * Opens the journal of a node of a cluster, or begins one.
+     * Opens or creates the metadata log of a cluster member.
      *
-     * @param directory the first log directory; made when it is not there
-     * @throws IOException with a sentence for a person when the file cannot be read, is damaged, or is in use
+     * @param directory the first log directory; created if missing
+     * @throws IOException with a user-facing message if the file is unreadable, corrupt or in use
      */
     public static MetadataJournal open(Path directory) throws IOException {
         return open(directory, JournalState.BLANK.state(), COMPACTION_MIN_BYTES, SPARE_BYTES);
     }
 
-    /** As {@link #open(Path)}, with a state for when nothing is known yet. */
+    /** Like {@link #open(Path)}, with the initial state for an empty log. */
     static MetadataJournal open(Path directory, ClusterState empty) throws IOException {
         return open(directory, empty, COMPACTION_MIN_BYTES);
     }
 
-    /** As {@link #open(Path, ClusterState)}, compacting as soon as commits take {@code compactionMinBytes}. */
+    /**
+     * Like {@link #open(Path, ClusterState)}, with compaction allowed once the commits reach {@code
+     * compactionMinBytes}.
+     */
     static MetadataJournal open(Path directory, ClusterState empty, long compactionMinBytes) throws IOException {
         return open(directory, empty, compactionMinBytes, 0);
     }
@@ -118,12 +121,12 @@ public final class MetadataJournal implements Journal, AutoCloseable {
         }
     }
 
-    /** When a journal was last written to. */
+    /** Returns when the metadata log was last written. */
     static Instant lastWritten(Path directory) throws IOException {
         return Files.getLastModifiedTime(directory.resolve(FILE_NAME)).toInstant();
     }
 
-    /** Makes the directory where it is missing, and keeps other processes out. */
+    /** Creates the directory if it is missing, and locks it against other processes. */
     private static JournalLock lock(Path directory) throws IOException {
         try {
             Files.createDirectories(directory);
@@ -157,7 +160,7 @@ public final class MetadataJournal implements Journal, AutoCloseable {
         return journal;
     }
 
-    /** State after the last commit. */
+    /** Returns the state after the last commit. */
     ClusterState state() {
         return tail.state();
     }
@@ -173,9 +176,9 @@ public final class MetadataJournal implements Journal, AutoCloseable {
     }
 
     /**
-     * Makes a commit of a standalone node durable: one write, one fdatasync.
+     * Appends a standalone broker's commit durably, with one write and one fdatasync.
      *
-     * @return the state with it
+     * @return the resulting state
      */
     ClusterState append(List<MetadataChange> changes) throws IOException {
         JournalState next = withCommit(tail, changes);
@@ -219,12 +222,12 @@ public final class MetadataJournal implements Journal, AutoCloseable {
         keepSpare();
     }
 
-    /** Whether the last write failed. */
+    /** Returns whether the last write failed. */
     public boolean isFailing() {
         return tailUnknown || renameUnsynced;
     }
 
-    /** A disk without room is no failure of the commit before. */
+    /** Extends the preallocated space. A full disk here does not fail the preceding commit. */
     private void keepSpare() {
         allocated = Math.max(allocated, end);
         if (allocated - end >= spareBytes / 2) {
@@ -247,7 +250,7 @@ public final class MetadataJournal implements Journal, AutoCloseable {
         }
     }
 
-    /** Undoes what failed input/output left behind, before anything is acknowledged on top of it. */
+    /** Cleans up after an I/O failure, before anything else is acknowledged. */
     private void repair() throws IOException {
         if (renameUnsynced) {
             syncDirectoryOf(path);
@@ -329,7 +332,9 @@ public final class MetadataJournal implements Journal, AutoCloseable {
         return standalone(before.state().apply(changes));
     }
 
-    /** Commits of a standalone node are of term 0; the brokers it knows would be the voters of a cluster. */
+    /**
+     * A standalone broker's commits are in term 0, and its registered brokers become the voters if it forms a cluster.
+     */
     private static JournalState standalone(ClusterState state) {
         Stamp last = new Stamp(0, state.image().version(), 0, 0);
         return new JournalState(last, state.image().brokers().keySet(), state);
@@ -367,10 +372,10 @@ public final class MetadataJournal implements Journal, AutoCloseable {
         } catch (IOException failed) {
             LOG.warn("{}: compaction failed, trying again later: {}", path, failed.getMessage());
         }
-        snapshotEnd = end; // after a failure too: the next attempt comes when the file has doubled
+        snapshotEnd = end; // also after a failure: retry when the file has doubled
     }
 
-    /** Puts a file that holds only this in place of the present one; {@link #repair} makes that last. */
+    /** Replaces the file with a snapshot of the given state. {@link #repair} makes the replacement durable. */
     private void rewrite(JournalState history) throws IOException {
         FileChannel replaced = channel;
         channel = JournalSnapshot.write(path, history, promisedTerm);

@@ -13,7 +13,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Bytes of links to other clusters and of what came by them. Stateless. */
+/** Serializes mirror links and mirror topics. Stateless. */
 final class MirrorFields {
     private static final byte OWN = 0;
     private static final byte FOLLOWS = 1;
@@ -26,7 +26,7 @@ final class MirrorFields {
         write(out, link.topics());
         write(out, link.groups());
         out.writeLong(link.firstProducerId());
-        if (!link.options().equals(MirrorOptions.DEFAULT)) { // The kind of the change shows whether options follow.
+        if (!link.options().equals(MirrorOptions.DEFAULT)) { // The change kind indicates whether options follow.
             write(out, link.options());
         }
     }

@@ -2,14 +2,14 @@ package io.millrace.cluster.journal;
 
 import java.io.IOException;
 
-/** Metadata that this version cannot follow: nothing but a newer one helps this node. */
+/** Thrown for metadata that this version does not support. The broker must be upgraded. */
 public final class NewerVersionException extends IOException {
     private static final long serialVersionUID = 1L;
 
     /**
-     * With a sentence for a person.
+     * Creates the exception with a user-facing message.
      *
-     * @param what was written, with its verb
+     * @param what what was written, including the verb
      */
     NewerVersionException(String what) {
         super(what + " written by a newer version: start that version instead");

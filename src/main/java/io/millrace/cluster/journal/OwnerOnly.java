@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 
-/** Keeps other accounts of the machine from reading a file in which there are keys of users. Stateless. */
+/** Restricts a file that contains user credentials to its owner. Stateless. */
 final class OwnerOnly {
     private OwnerOnly() {}
 

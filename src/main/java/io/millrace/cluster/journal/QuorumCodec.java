@@ -13,7 +13,7 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.Set;
 
-/** Bytes of commits in the head register and of messages between nodes: a kind byte, then the fields. Stateless. */
+/** Serializes quorum messages and the entries in the head register: a kind byte, then the fields. Stateless. */
 public final class QuorumCodec {
     private static final byte ENTRY = 1;
     private static final byte APPEND = 11;
@@ -25,7 +25,7 @@ public final class QuorumCodec {
     private static final byte HISTORY = 17;
     private static final byte EFFECTIVE = 18;
 
-    // Only nodes that know that journals elect are told these.
+    // These kinds are sent only to brokers that support leader election.
     private static final byte ELECTED_APPEND = 19;
     private static final byte ELECTED_PREPARE = 20;
     private static final byte ELECTED_EFFECTIVE = 21;
@@ -40,7 +40,7 @@ public final class QuorumCodec {
 
     private QuorumCodec() {}
 
-    /** A commit as the register holds it. */
+    /** Encodes an entry for the head register. */
     public static byte[] encode(Entry entry) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         DataOutputStream out = new DataOutputStream(bytes);
@@ -49,7 +49,7 @@ public final class QuorumCodec {
         return bytes.toByteArray();
     }
 
-    /** The commit that the register holds. */
+    /** Decodes the entry in the head register. */
     public static Entry decodeEntry(byte[] bytes) throws IOException {
         DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes));
         if (in.readByte() != ENTRY) {

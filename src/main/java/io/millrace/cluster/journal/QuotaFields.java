@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Bytes of quotas: whose they are, then each with Kafka's name and its limit. Stateless. */
+/** Serializes client quotas: the entity, then Kafka's name and the limit for each quota. Stateless. */
 final class QuotaFields {
     private QuotaFields() {}
 

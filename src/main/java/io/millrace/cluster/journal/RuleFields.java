@@ -9,7 +9,10 @@ import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
 
-/** Bytes of access rules: what they are about once, then each rule without it. Kinds and operations are Kafka's numbers. Stateless. */
+/**
+ * Serializes ACLs: the resource pattern once, then each ACL without it. Types and operations use Kafka's codes.
+ * Stateless.
+ */
 final class RuleFields {
     private RuleFields() {}
 

@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Ended logins of browsers as names and values, in the form of settings. Stateless. */
+/** Encodes revoked browser sessions as config-style key-value pairs. Stateless. */
 final class SessionFields {
     private SessionFields() {}
 

@@ -13,7 +13,10 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Set;
 
-/** Bytes of commits and what they are made of, the same in journals, in the head register and in messages. Stateless. */
+/**
+ * Serializes entries and their components, in the format shared by the metadata log, the head register and messages.
+ * Stateless.
+ */
 final class StampFields {
     private StampFields() {}
 
@@ -36,7 +39,7 @@ final class StampFields {
         return Set.copyOf(Fields.readList(in, DataInput::readInt));
     }
 
-    /** Each change with its own length in front, so that fields a newer version added behind are skipped. */
+    /** Prefixes each change with its length, so that readers can skip fields appended by a newer version. */
     static void writeChanges(DataOutput out, List<MetadataChange> changes) throws IOException {
         ByteArrayOutputStream one = new ByteArrayOutputStream();
         out.writeInt(changes.size());

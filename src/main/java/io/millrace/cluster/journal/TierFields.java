@@ -11,7 +11,7 @@ import java.io.DataOutput;
 import java.io.IOException;
 import java.util.Optional;
 
-/** Bytes of what is in the object store, and of deleted topics that can come back from there. Stateless. */
+/** Serializes the remote storage state of partitions, and soft-deleted topics. Stateless. */
 final class TierFields {
     private TierFields() {}
 

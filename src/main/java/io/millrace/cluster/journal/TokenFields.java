@@ -7,7 +7,7 @@ import java.io.DataOutput;
 import java.io.IOException;
 import java.util.Optional;
 
-/** Bytes of a delegation token: its id, whether there is one, and if so all that is known of it. Stateless. */
+/** Serializes a delegation token: its ID, a presence flag and, if present, its fields. Stateless. */
 final class TokenFields {
     private TokenFields() {}
 

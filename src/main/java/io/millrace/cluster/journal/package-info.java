@@ -1,5 +1,6 @@
 /**
- * The on-disk metadata journal, the bytes of commits and messages, and the cluster store of a standalone node, which is its journal alone. May depend on cluster, cluster.quorum and common.
+ * The on-disk metadata log, the serialization of entries and quorum messages, and the metadata store of a standalone
+ * broker. May depend on cluster, cluster.quorum and common.
  */
 @NullMarked
 package io.millrace.cluster.journal;

@@ -4,8 +4,8 @@ import io.millrace.cluster.quorum.Duty.Following;
 import io.millrace.cluster.quorum.Duty.Leading;
 
 /**
- * What a {@link QuorumNode} is at this moment, what time it is, and what the node waits for. Owned by that node, whose parts move it
- * on. What does not get on is given up at a deadline, so that nothing depends on any single message.
+ * The current role of a {@link QuorumNode}, its clock, and what it is waiting for. Owned by that node, whose components
+ * drive the transitions. A stalled step is abandoned at a deadline, so progress never depends on a single message.
  */
 final class Agenda {
     private static final long PATIENCE_MS = 1_500;
@@ -48,7 +48,7 @@ final class Agenda {
         return duty.mayExpire() && nowMs >= deadlineMs;
     }
 
-    /** Says what the node waits for, as part of a sentence; empty when for nothing. */
+    /** Records what the node is waiting for, as a sentence fragment; empty if nothing. */
     void waitFor(String why) {
         obstacle = why;
     }

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** A proposal, and the commit it was made into when its turn came. Owned by its {@link QuorumNode}. */
+/** A pending proposal and the log entry created for it. Owned by its {@link QuorumNode}. */
 final class Attempt {
     private static final long AGAIN_MS = 100;
 
@@ -23,12 +23,12 @@ final class Attempt {
         this.proposal = proposal;
     }
 
-    /** Whether to say it, again after a while; a proposal or its outcome may be lost. */
+    /** Returns whether to send the proposal now. It is resent periodically, because it or its outcome may be lost. */
     boolean isToBeSaid(long nowMs) {
         return saidTimes == 0 || nowMs - saidAtMs >= AGAIN_MS;
     }
 
-    /** How often it was said before; notes that it is said now. */
+    /** Records a send and returns the number of earlier sends. */
     int say(long nowMs) {
         saidAtMs = nowMs;
         return saidTimes++;
@@ -43,9 +43,11 @@ final class Attempt {
     }
 
     /**
-     * The commit to try behind a history; the same one again where it was tried before, since that may have worked.
+     * Returns the entry to append after the given log. A retry returns the same entry, since the earlier attempt may
+     * have succeeded.
      *
-     * @return empty where it would register or remove more than one node: the majorities before and after it might have none in common
+     * @return empty if the entry would add or remove more than one voter, because the old and new majorities might not
+     *     overlap
      */
     Optional<Entry> entryBehind(JournalState history, int writer, long sequence) {
         Entry tried = entry;
@@ -69,7 +71,7 @@ final class Attempt {
         return Optional.of(made);
     }
 
-    /** What became of it, as soon as the effective history tells. */
+    /** Returns the proposal's result once the committed log determines it. */
     Optional<Result> result(JournalState effective, RecentStamps recent) {
         Entry tried = entry;
         long version = effective.last().version();

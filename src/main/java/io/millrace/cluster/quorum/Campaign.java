@@ -7,30 +7,31 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * The start of a new term: gathers the word of a majority of the voters, and with it everything that was ever effective.
- * Owned by its {@link QuorumNode}.
+ * Tallies the votes for a new term. A majority of the voters is guaranteed to include every committed entry. Owned by
+ * its {@link QuorumNode}.
  *
- * <p>A blank journal may be one that lost its disk. It gives its word, but that counts only where no journal holds
- * anything, when a cluster is founded, and where all founders are there of a founding that broke off.
+ * <p>A node with an empty log may have lost its disk. It votes, but its vote counts only when all logs are empty and
+ * the cluster is being bootstrapped, when all initial voters of an interrupted bootstrap are present, or when exactly
+ * half of the voters have voted with non-empty logs.
  */
 public final class Campaign {
     private final long term;
     private final Founders founders;
     private final Map<Integer, Promised> promises = new TreeMap<>();
 
-    /** What a campaign has come to. */
+    /** The state of the tally. */
     public sealed interface Verdict {}
 
-    /** Too few have given their word. */
+    /** Not enough votes yet. */
     public record Waiting(String why) implements Verdict {}
 
-    /** The term can start behind the history that {@code holder} has. */
+    /** The election is won. The term can start after the log that {@code holder} has. */
     public record Won(int holder, Stamp base, Set<Integer> voters) implements Verdict {}
 
     /**
-     * A campaign that its own node has given its word to.
+     * Creates the tally for a term in which this node has voted for itself.
      *
-     * @param founders which blank journals may found a cluster
+     * @param founders decides which nodes with empty logs may bootstrap a cluster
      */
     public Campaign(long term, Founders founders) {
         this.term = term;
@@ -76,8 +77,8 @@ public final class Campaign {
     }
 
     /**
-     * Of two voters, or four, one blank journal may make up for the half that is missing: every commit was on more than half, so one of
-     * the written ones has it.
+     * With an even number of voters, half of them plus one voter with an empty log are enough. Every committed entry
+     * was on more than half, so one of the non-empty logs has it.
      */
     private boolean isHalfEnough(Set<Integer> voters, Set<Integer> written) {
         long here = voters.stream().filter(written::contains).count();

@@ -17,18 +17,18 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /**
- * How a node comes to lead: it asks what the others would say, then for their word, gets the history that goes furthest, and writes the
- * first commit of its term behind that. Owned by the {@link QuorumNode}.
+ * The candidate role. The node runs a pre-vote, requests votes, fetches the most up-to-date log among its voters, and
+ * appends the first entry of its term to that log. Owned by the {@link QuorumNode}.
  *
  * <pre>
- *   Canvassing ──a majority is for it──► Campaigning ──a majority promised──► (FetchingBase) ──► Starting ──► {@link Leadership}
+ *   Canvassing ──pre-vote won──► Campaigning ──vote won──► (FetchingBase) ──► Starting ──► {@link Leadership}
  * </pre>
  *
- * <p>The first question binds nobody and writes nothing: who hears another leader says no, so that a node that lost only its own way
- * to the leader disturbs nobody.
+ * <p>The pre-vote is non-binding and writes nothing to disk. A node that is in contact with another leader does not
+ * grant it, so a node that has only lost its own link to the leader cannot disrupt the quorum.
  */
 final class Candidacy {
-    /** In place of a term where none is meant. */
+    /** Placeholder where no term applies, as in a pre-vote. */
     private static final long NO_TERM = 0;
 
     private final int nodeId;
@@ -40,7 +40,7 @@ final class Candidacy {
     private final Leadership leadership;
     private long sequence;
 
-    /** @param founders which nodes with blank journals found a cluster */
+    /** @param founders decides which nodes with empty logs may bootstrap a cluster */
     Candidacy(
             int nodeId,
             Founders founders,
@@ -60,7 +60,10 @@ final class Candidacy {
         this.sequence = random.nextLong();
     }
 
-    /** This node hears no leader: asks the others, if it is its turn and enough of them are here. */
+    /**
+     * Called when this node has no leader. Starts a pre-vote if its election delay has elapsed and enough voters are
+     * alive.
+     */
     void stand() throws IOException {
         JournalState tail = keeper.tail();
         Set<Integer> voters = tail.isBlank() ? peers.alive() : tail.voters();
@@ -93,14 +96,14 @@ final class Candidacy {
         poll(canvass);
     }
 
-    /** Somebody listens who did not when the others were asked. */
+    /** Sends the pre-vote request to a node that was not yet listening when it was broadcast. */
     void ask(int node) {
         if (agenda.duty() instanceof Canvassing) {
             peers.tell(node, new Canvass());
         }
     }
 
-    /** Of two that ask at the same time each would get the word of some, and neither that of enough. */
+    /** Yields to a concurrent candidate that comes earlier in the member order, to avoid a split vote. */
     void giveWay(int asker) {
         List<Integer> inOrder = peers.inOrder();
         if (inOrder.contains(asker) && inOrder.indexOf(asker) < inOrder.indexOf(nodeId)) {
@@ -111,12 +114,12 @@ final class Candidacy {
         }
     }
 
-    /** What a node answers that hears no other leader. */
+    /** Returns the pre-vote response of a node that has no other leader. */
     Polled poll() {
         return new Polled(keeper.highestTerm(), keeper.promised(NO_TERM));
     }
 
-    /** A node said what it would say. */
+    /** Handles a pre-vote response. */
     void onPolled(int from, Polled polled) throws IOException {
         keeper.hear(polled.term());
         if (agenda.duty() instanceof Canvassing canvassing) {
@@ -144,14 +147,14 @@ final class Candidacy {
         count(campaign);
     }
 
-    /** Asks again those whose answers were perhaps lost. */
+    /** Resends the vote request, in case messages were lost. */
     void repeat() {
         if (agenda.duty() instanceof Campaigning campaigning) {
             peers.tellOthers(new Prepare(campaigning.campaign().term(), true));
         }
     }
 
-    /** A journal gave its word. */
+    /** Handles a granted vote. */
     void onPromised(int from, Promised promised) throws IOException {
         if (agenda.duty() instanceof Campaigning campaigning) {
             campaigning.campaign().onPromised(from, promised);
@@ -170,7 +173,7 @@ final class Candidacy {
         }
     }
 
-    /** Whether a history was what the term is to begin behind, and it has begun. */
+    /** Starts the term if this snapshot is the base that it was waiting for, and returns whether it was. */
     boolean takes(History history) throws IOException {
         if (agenda.duty() instanceof FetchingBase fetching
                 && history.journal().last().equals(fetching.won().base())) {
@@ -183,7 +186,7 @@ final class Candidacy {
     private void startBehind(Campaign campaign, Campaign.Won won, JournalState base, List<Stamp> recent)
             throws IOException {
         if (campaign.term() < keeper.term()) {
-            giveUp(); // this node gave its word to somebody else meanwhile
+            giveUp(); // this node has since voted for another candidate
             return;
         }
         Stamp stamp = new Stamp(campaign.term(), base.last().version() + 1, nodeId, sequence++);
@@ -197,7 +200,9 @@ final class Candidacy {
         leadership.start(start);
     }
 
-    /** Gives the step up, and says what it lacked; it is tried again after a pause by chance. */
+    /**
+     * Abandons the current step and records what it was waiting for. The election is retried after a random backoff.
+     */
     void giveUp() {
         agenda.duty().lacks().ifPresent(agenda::waitFor);
         hearing.onFailure(agenda.nowMs());

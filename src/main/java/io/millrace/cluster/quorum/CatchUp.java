@@ -14,8 +14,8 @@ import java.io.IOException;
 import java.util.Optional;
 
 /**
- * How the journal of a node is kept level with those of the others: it takes what they send, asks for the history where something is
- * missing, and takes that. Owned by the {@link QuorumNode}.
+ * The follower side of log replication: appends the entries it receives, and fetches and installs a snapshot when
+ * entries are missing. Owned by the {@link QuorumNode}.
  */
 final class CatchUp {
     private static final int NOBODY = -1;
@@ -25,13 +25,13 @@ final class CatchUp {
     private final Agenda agenda;
     private final Hearing hearing;
     private final Optional<EarlierWay> earlier;
-    /** By which this process knows histories that it asked for. */
+    /** Identifies the snapshots that this process requested. */
     private final long nonce;
-    /** Who was asked last and has not answered; perhaps it does not hear this node. */
+    /** The target of the last unanswered fetch, which may be unreachable from this node. */
     private int asked = NOBODY;
 
     private long askedAtMs = Long.MIN_VALUE;
-    /** What the leader said last to be effective. */
+    /** The commit position last reported by the leader. */
     private Stamp told = Stamp.NONE;
 
     CatchUp(
@@ -49,12 +49,12 @@ final class CatchUp {
         this.nonce = nonce;
     }
 
-    /** Whether this node knows all that the leader said to be effective. */
+    /** Returns whether this node has caught up with the leader's commit position. */
     boolean isLevel() {
         return !keeper.effective().isBlank() && !told.isAfter(keeper.effective().last());
     }
 
-    /** A commit came that is to be in this journal. */
+    /** Handles a request to append an entry. */
     void onAppend(int from, Append append) throws IOException {
         Stamp stamp = append.entry().stamp();
         if (append.elected() && stamp.term() >= keeper.term()) {
@@ -68,7 +68,9 @@ final class CatchUp {
         }
     }
 
-    /** A leader is there. A blank journal has nothing that counts, and so does not answer. */
+    /**
+     * Handles a leader's heartbeat. A node with an empty log does not count toward the quorum, so it does not respond.
+     */
     void onBeat(int from, Beat beat) {
         if (beat.term() < keeper.term()) {
             peers.tell(from, new Refused(keeper.term()));
@@ -88,18 +90,18 @@ final class CatchUp {
             agenda.follow();
         }
         hearing.hear(from, term, agenda.nowMs());
-        agenda.waitFor(""); // What an election lacked is past.
+        agenda.waitFor(""); // Whatever blocked the election no longer applies.
         keeper.hear(term);
     }
 
-    /** Another node told what is effective. */
+    /** Handles another node's commit position. */
     void onEffective(int from, Effective said) {
         Stamp last = said.last();
         if (said.elected() || !keeper.isOfElections()) {
             keeper.hear(said.term());
             earlier.ifPresent(way -> way.onTerm(said.term()));
         } else if (keeper.isMissing(last)) {
-            keeper.hear(last.term()); // the way before went on without this node; its mere terms mean nothing here
+            keeper.hear(last.term()); // the legacy protocol committed without this node; its terms alone are ignored
         } else {
             return;
         }
@@ -109,7 +111,7 @@ final class CatchUp {
         }
     }
 
-    /** Asks for what is missing, as often as time passes: histories are long. */
+    /** Requests a snapshot, at most once per tick because snapshots are large. */
     private void askFor(int from, long term, boolean elected) {
         if (askedAtMs == agenda.nowMs()) {
             return;
@@ -131,14 +133,14 @@ final class CatchUp {
         }
     }
 
-    /** The history of another journal came. */
+    /** Handles a snapshot from another node. */
     void onHistory(int from, History history) throws IOException {
         if (keeper.trusts(history.journal().last().term())) {
             install(from, history);
         }
     }
 
-    /** A leader sent the history, which it led at after it was asked. */
+    /** Handles a snapshot from a leader that confirmed its leadership after receiving the request. */
     void onVouched(int from, Vouched vouched) throws IOException {
         if (vouched.nonce() == nonce) {
             install(from, vouched.history());

@@ -2,27 +2,27 @@ package io.millrace.cluster.quorum;
 
 import java.util.Optional;
 
-/** What a {@link QuorumNode} is in the election of a leader; each holds what it needs to go on. Owned by that node. */
+/** The role of a {@link QuorumNode} in leader election. Each role holds the state it needs. Owned by that node. */
 sealed interface Duty {
-    /** Takes what a leader sends, or waits for one. */
+    /** Follower: replicates from a leader, or waits for one. */
     record Following() implements Duty {}
 
-    /** Asks what the others would say. */
+    /** Prospective candidate: runs a pre-vote. */
     record Canvassing(Campaign campaign) implements Duty {}
 
-    /** Waits for the word of a majority. */
+    /** Candidate: waits for a majority of votes. */
     record Campaigning(Campaign campaign) implements Duty {}
 
-    /** Waits for the history that its term is to start behind. */
+    /** Election winner: waits for the snapshot on which its term will start. */
     record FetchingBase(Campaign campaign, Campaign.Won won) implements Duty {}
 
-    /** Waits for a majority of journals to take the first commit of its term. */
+    /** Election winner: waits for a majority to append the first entry of its term. */
     record Starting(Round round) implements Duty {}
 
-    /** Leads its term, with one commit at a time on its way to a majority. */
+    /** Leader: has at most one uncommitted entry in flight. */
     record Leading(Optional<Round> round) implements Duty {}
 
-    /** The commit that is on its way to a majority of journals. */
+    /** Returns the entry that is being replicated to a majority. */
     default Optional<Round> pending() {
         if (this instanceof Starting starting) {
             return Optional.of(starting.round());
@@ -30,7 +30,7 @@ sealed interface Duty {
         return this instanceof Leading leading ? leading.round() : Optional.empty();
     }
 
-    /** What it waits for, as part of a sentence. */
+    /** Returns what this role is waiting for, as a sentence fragment. */
     default Optional<String> lacks() {
         Optional<Campaign> asking = Optional.empty();
         if (this instanceof Canvassing canvassing) {
@@ -44,7 +44,7 @@ sealed interface Duty {
                 .or(() -> pending().map(Round::toString));
     }
 
-    /** Whether it comes to nothing by itself when others do not answer. */
+    /** Returns whether this role times out if other nodes do not respond. */
     default boolean mayExpire() {
         return !(this instanceof Following || this instanceof Leading);
     }

@@ -4,44 +4,44 @@ import java.io.IOException;
 import java.util.Optional;
 
 /**
- * Port to how commits were ordered before journals elected a leader. A node goes by it until the members can do without; then it is
- * not asked any more. Goes with the package {@code cluster.register}.
+ * Port to the legacy protocol, which ordered commits before the quorum had leader election. A node uses it until all
+ * members can do without it, and never afterwards. To be removed with the package {@code cluster.register}.
  */
 public interface EarlierWay {
-    /** Makes it for a node, out of the parts that both ways share. */
+    /** Creates the legacy protocol for a node from the components that both protocols share. */
     @FunctionalInterface
     interface Maker {
         EarlierWay make(JournalKeeper keeper, Peers peers);
     }
 
-    /** Whether the members can do without it, now that this node hears no leader. */
+    /** Returns whether the members can switch to leader election. Called while this node has no leader. */
     boolean isOver();
 
-    /** Nodes came or went. */
+    /** Called when the membership changes. */
     void onMembers();
 
-    /** Time passed: repeats what was perhaps lost, gives up what takes too long. */
+    /** Advances the clock: resends messages that may have been lost, and times out stalled steps. */
     void tick(long nowMs);
 
-    /** A journal gave its word for a term. */
+    /** Called when a node is known to have voted in this term. */
     void onTerm(long term);
 
-    /** An answer came to what it asked, perhaps. */
+    /** Handles a message that may be a response to one of its requests. */
     void onAnswer(int from, Message answer) throws IOException;
 
-    /** Whether a history was one that it asked for, and it has made use of it. */
+    /** Consumes the snapshot if it requested it, and returns whether it did. */
     boolean takes(Message.History history) throws IOException;
 
-    /** Commits are missing here, and this journal may not take them from anybody. */
+    /** Called when entries are missing locally and this node may not fetch them from just any peer. */
     void onMissing();
 
     /**
-     * Does what is due.
+     * Performs any work that is due.
      *
-     * @param waiting a commit that this node wants behind what is effective
+     * @param waiting an entry that this node wants to append to the committed log
      */
     void advance(Optional<Entry> waiting);
 
-    /** What keeps this node from knowing or changing the metadata, as part of a sentence; empty when nothing does. */
+    /** Returns why this node cannot read or change the metadata, as a sentence fragment; empty if it can. */
     String obstacle();
 }

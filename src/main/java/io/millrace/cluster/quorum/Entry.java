@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * One commit: what journals are made of. Immutable.
+ * An entry in the metadata log, which commits its changes atomically. Immutable.
  *
- * @param base stamp of the commit before it; of a lower term where this one starts a term
- * @param voters nodes whose journals counted up to this commit
- * @param changes none where the commit only starts a term
+ * @param base the position of the previous entry; in a lower term if this entry starts a term
+ * @param voters the voter set before this entry
+ * @param changes empty if the entry only starts a term
  */
 public record Entry(Stamp stamp, Stamp base, Set<Integer> voters, List<MetadataChange> changes) {
     public Entry {
@@ -20,12 +20,12 @@ public record Entry(Stamp stamp, Stamp base, Set<Integer> voters, List<MetadataC
         changes = List.copyOf(changes);
     }
 
-    /** Whether this is what a term begins with; then the commit before it need not have been effective. */
+    /** Returns whether this is the first entry of a term. If so, the previous entry is not necessarily committed. */
     public boolean startsTerm() {
         return stamp.term() != base.term();
     }
 
-    /** Nodes whose journals count from this commit on. */
+    /** Returns the voter set from this entry on. */
     public Set<Integer> votersAfter() {
         Set<Integer> after = new HashSet<>(voters);
         for (MetadataChange change : changes) {
@@ -38,7 +38,7 @@ public record Entry(Stamp stamp, Stamp base, Set<Integer> voters, List<MetadataC
         return after;
     }
 
-    /** Whether a majority of the voters before and of the voters after this commit is among the given nodes. */
+    /** Returns whether the given nodes include a majority of both the old and the new voter set. */
     boolean hasMajority(Set<Integer> nodes) {
         return Majority.of(voters, nodes) && Majority.of(votersAfter(), nodes);
     }

@@ -3,15 +3,15 @@ package io.millrace.cluster.quorum;
 import java.util.Set;
 
 /**
- * Port to who has to be there before nodes without any metadata found a cluster. Nodes that are merely many might be new ones, and
- * one that lost its disk, while those with the metadata are down.
+ * Decides which nodes must be present before nodes without metadata may bootstrap a cluster. A count alone is unsafe:
+ * it could be met by new nodes plus one that lost its disk, while the nodes that have the metadata are down.
  */
 @FunctionalInterface
 public interface Founders {
-    /** What some nodes lack to found a cluster, as part of a sentence; empty when they may. */
+    /** Returns why these nodes cannot bootstrap a cluster, as a sentence fragment; empty if they can. */
     String missing(Set<Integer> nodes);
 
-    /** So many nodes, whichever they are. */
+    /** Requires any {@code count} nodes. */
     static Founders atLeast(int count) {
         return nodes -> nodes.size() >= count
                 ? ""

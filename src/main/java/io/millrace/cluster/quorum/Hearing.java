@@ -4,14 +4,14 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /**
- * Which leader a node hears, and when it is its turn to stand because it hears none. A wrong answer costs time, never metadata. Owned
- * by the {@link QuorumNode}.
+ * Tracks the current leader and, when there is none, this node's election timer. It affects only liveness, never
+ * safety. Owned by the {@link QuorumNode}.
  */
 final class Hearing {
-    /** A leader that says nothing for so long is none; it thinks the same of itself when nobody answers. */
+    /** The election timeout. It is also the check-quorum timeout, after which a leader without responses steps down. */
     static final long PATIENCE_MS = 2_000;
 
-    /** How much later each next node stands, so that as a rule only one does. */
+    /** The delay between successive candidates, so that normally only one starts an election. */
     private static final int TURN_MS = 400;
 
     private static final int AGAIN_MS = 300;
@@ -21,7 +21,7 @@ final class Hearing {
 
     private final RandomGenerator random;
     private int leader = NOBODY;
-    /** Who said last that it does not lead any more, and will not stand for a while. */
+    /** The last leader that resigned, which will not run again for a while. */
     private int resigned = NOBODY;
 
     private long leaderTerm;
@@ -34,7 +34,7 @@ final class Hearing {
         this.random = random;
     }
 
-    /** A leader spoke, whose term is not below this journal's word. */
+    /** Records a message from a leader whose term is at least the last term that this node voted in. */
     void hear(int node, long term, long nowMs) {
         leader = node;
         resigned = NOBODY;
@@ -47,12 +47,12 @@ final class Hearing {
         return leader != NOBODY && nowMs - heardAtMs < PATIENCE_MS;
     }
 
-    /** Whether this node hears a leader, and another one than the given. */
+    /** Returns whether this node has a live leader other than the given node. */
     boolean isLedByOtherThan(int node, long nowMs) {
         return isLed(nowMs) && leader != node;
     }
 
-    /** Who leads, as long as {@link #isLed}. */
+    /** Returns the leader. Valid only while {@link #isLed} is true. */
     int leader() {
         return leader;
     }
@@ -71,43 +71,45 @@ final class Hearing {
         }
     }
 
-    /** Whether nobody has to wait for a node's turn. */
+    /** Returns whether the node has resigned, so that other candidates need not wait for it. */
     boolean hasResigned(int node) {
         return node == resigned;
     }
 
-    /** Somebody began to listen, who was perhaps missing. */
+    /** Clears the backoff, because a node that may have been missing for a majority is now reachable. */
     void onNewcomer() {
         notBeforeMs = 0;
     }
 
-    /** This node gave its word to another one, which is to have time to begin. */
+    /** Backs off after voting for another candidate, to give it time to start its term. */
     void onWordGiven(long nowMs) {
         notBeforeMs = nowMs + WORD_MS + random.nextInt(TURN_MS);
     }
 
-    /** This node cannot lead for a while. */
+    /** Backs off after this node has resigned. */
     void onOwnResignation(long nowMs) {
         leader = NOBODY;
         notBeforeMs = nowMs + RESIGNED_MS;
     }
 
-    /** A step of standing came to nothing. */
+    /** Backs off for a random time after a failed election step. */
     void onFailure(long nowMs) {
         notBeforeMs = Math.max(notBeforeMs, nowMs + random.nextInt(TURN_MS));
     }
 
-    /** What was asked of this node a moment ago is over. */
+    /** Returns whether the backoff has elapsed. */
     boolean isFree(long nowMs) {
         return nowMs >= notBeforeMs;
     }
 
-    /** Too few are here to stand: the waiting for one's turn begins when they are. */
+    /** Resets the election timer, for example while too few voters are alive for an election. */
     void restart() {
         silent = false;
     }
 
-    /** Stands at once: nothing is amiss but a higher word. */
+    /**
+     * Lets this node run immediately. Used by a leader that stepped down only because it saw a vote in a higher term.
+     */
     void skipTurn(long nowMs) {
         silent = true;
         silentSinceMs = nowMs - (long) TURN_MS * Short.MAX_VALUE;
@@ -115,9 +117,10 @@ final class Hearing {
     }
 
     /**
-     * Whether a node that hears no leader is to stand now; then it does so again after a pause.
+     * Returns whether a node without a leader should start an election now, and if so sets the backoff for the next
+     * attempt.
      *
-     * @param turn how many others stand before it
+     * @param turn the number of candidates ahead of this node
      */
     boolean takeTurn(int turn, long nowMs) {
         if (!silent) {

@@ -3,22 +3,22 @@ package io.millrace.cluster.quorum;
 import java.io.IOException;
 
 /**
- * Port to this node's metadata journal on disk. Owned by the owner of the {@link QuorumNode}; every method returns when
- * its effect survives a power cut, and after an exception the journal is as it was or as it was to be.
+ * Port to this node's on-disk metadata log. Owned by the owner of the {@link QuorumNode}. Every write is durable when
+ * its method returns. After an exception, the write has either happened completely or not at all.
  */
 public interface Journal {
-    /** Everything in it. */
+    /** Returns the state after the last entry, committed or not. */
     JournalState tail();
 
-    /** Highest term it gave its word for: it takes no commit of a lower one. */
+    /** Returns the highest term that this node has voted in. Entries from lower terms are rejected. */
     long promisedTerm();
 
-    /** Gives its word, once for each term. */
+    /** Persists a vote. A node votes once per term. */
     void promise(long term) throws IOException;
 
-    /** Takes the commit that follows the last one. */
+    /** Appends the entry that follows the last one. */
     void append(Entry entry) throws IOException;
 
-    /** Takes a whole history in place of its own, which ends before that one. */
+    /** Replaces the log with a snapshot that is more up to date. */
     void install(JournalState history) throws IOException;
 }

@@ -15,11 +15,11 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * The passive half of a {@link QuorumNode}: guards this node's journal, answers those who want to write to it, and knows
- * how far the history is effective. Owned by that node.
+ * The passive half of a {@link QuorumNode}: guards the local metadata log, handles vote and append requests, and tracks
+ * the commit position. Owned by that node.
  *
- * <p>Invariants: the journal never goes back behind its last stamp and takes nothing of a term below its promise;
- * the effective history is a beginning of every effective history to come.
+ * <p>Invariants: the log's last position never decreases; the log accepts no entry from a term below the last one voted
+ * in; and the committed log is a prefix of every future committed log.
  */
 public final class JournalKeeper {
     private static final int NOBODY = -1;
@@ -28,15 +28,15 @@ public final class JournalKeeper {
     private final Consumer<JournalState> onEffective;
     private final RecentStamps recent = new RecentStamps();
     private JournalState effective = JournalState.BLANK;
-    /** Highest term that any journal gave its word for, as far as this node heard. */
+    /** The highest term that any node is known to have voted in. */
     private long heardTerm;
-    /** Who has the word of this journal, if this process gave it. */
+    /** The candidate that this node voted for, if the vote was cast by this process. */
     private int wordOwner = NOBODY;
 
     /**
-     * A keeper.
+     * Creates a keeper for an open log.
      *
-     * @param onEffective told of every step forward
+     * @param onEffective called whenever the commit position advances
      */
     JournalKeeper(Journal journal, Consumer<JournalState> onEffective) {
         this.journal = journal;
@@ -55,27 +55,27 @@ public final class JournalKeeper {
         return recent;
     }
 
-    /** Highest term that is known to this journal; whoever wants to write must not be below it. */
+    /** Returns the current term of this log. Writes from lower terms are rejected. */
     public long term() {
         return Math.max(journal.promisedTerm(), tail().last().term());
     }
 
-    /** Notes a term that another journal gave its word for. */
+    /** Records a term that another node has voted in. */
     void hear(long term) {
         heardTerm = Math.max(heardTerm, term);
     }
 
-    /** Highest term that this node knows a journal's word for: who wants to begin one goes above it. */
+    /** Returns the highest term that any node is known to have voted in. A new term must be higher. */
     long highestTerm() {
         return Math.max(term(), heardTerm);
     }
 
-    /** Whether journals elect from the end of this journal on, be it effective or not. */
+    /** Returns whether the log has switched to leader election, whether or not that entry is committed. */
     boolean isOfElections() {
         return tail().state().journalsElect();
     }
 
-    /** Gives this node's word to itself. */
+    /** Votes for this node. */
     public void promise(long term) throws IOException {
         journal.promise(term);
         wordOwner = NOBODY;
@@ -93,7 +93,10 @@ public final class JournalKeeper {
         return new History(tail(), effective.last(), recent.toList());
     }
 
-    /** The answer to who wants this journal's word; the same again where it has it. Empty where journals elect, and that node does not know. */
+    /**
+     * Handles a vote request. A repeated request from the same candidate is granted again. Returns empty for a legacy
+     * request once this log has switched to leader election.
+     */
     Optional<Message> prepare(int from, Prepare prepare) throws IOException {
         if (!prepare.elected() && isOfElections()) {
             return Optional.empty();
@@ -109,7 +112,7 @@ public final class JournalKeeper {
         return Optional.of(promised(prepare.term()));
     }
 
-    /** The answer to a request to write; empty where the commits in front are missing. */
+    /** Handles an append request. Returns empty if preceding entries are missing. */
     Optional<Message> append(Append request) throws IOException {
         Entry entry = request.entry();
         Stamp stamp = entry.stamp();
@@ -128,7 +131,7 @@ public final class JournalKeeper {
         return Optional.of(new Appended(stamp));
     }
 
-    /** Writes the next commit; that there is one makes the commit before it effective, unless a term starts here. */
+    /** Appends the next entry. Its existence proves that the previous entry is committed, unless it starts a term. */
     public void take(Entry entry) throws IOException {
         JournalState before = tail();
         journal.append(entry);
@@ -139,14 +142,15 @@ public final class JournalKeeper {
     }
 
     /**
-     * Whether a history of a term may be taken from any node that has one. A blank journal takes only a term that it gave
-     * its word for: that one began with everything it may have acknowledged before it was lost.
+     * Returns whether a snapshot from this term may be accepted from any node. An empty log accepts only a term that
+     * this node voted in, because that term started with everything the node may have acknowledged before it lost its
+     * log.
      */
     public boolean trusts(long term) {
         return !tail().isBlank() || journal.promisedTerm() == term;
     }
 
-    /** Takes a longer history where this node's word allows it; false where nothing changed. */
+    /** Installs a more up-to-date snapshot unless its term is stale. Returns false if nothing changed. */
     public boolean install(History history) throws IOException {
         Stamp last = history.journal().last();
         if (last.term() < term() || !last.isAfter(tail().last())) {
@@ -160,7 +164,7 @@ public final class JournalKeeper {
         return true;
     }
 
-    /** Writes a history that ends with a commit of the writer's own making or reading. */
+    /** Installs a snapshot followed by an entry that the caller created or read. */
     public void install(JournalState base, Entry entry, List<Stamp> recentStamps) throws IOException {
         Invariants.check(
                 entry.stamp().term() >= term(), "term=%d of %d", entry.stamp().term(), term());
@@ -172,14 +176,17 @@ public final class JournalKeeper {
         }
     }
 
-    /** What the journal ends with is on a majority. Of commits that are not its last it says nothing new. */
+    /**
+     * Marks the log as committed if the given position, which is on a majority, is its last entry. Any other position
+     * is ignored.
+     */
     public void onMajority(Stamp stamp) {
         if (tail().last().equals(stamp)) {
             becomeEffective(tail());
         }
     }
 
-    /** Whether a commit is behind what this journal holds. */
+    /** Returns whether the position is past the end of this log. */
     boolean isMissing(Stamp commit) {
         return commit.isAfter(tail().last());
     }

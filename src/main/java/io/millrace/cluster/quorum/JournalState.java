@@ -5,16 +5,16 @@ import io.millrace.common.Invariants;
 import java.util.Set;
 
 /**
- * What a journal holds, summed up. Immutable.
+ * The state that results from replaying a metadata log. Immutable.
  *
- * @param last stamp of the last commit in it
- * @param voters nodes whose journals count behind that commit
+ * @param last the position of the last entry
+ * @param voters the voter set after that entry
  */
 public record JournalState(Stamp last, Set<Integer> voters, ClusterState state) {
-    /** Controller of a cluster that has elected none yet. */
+    /** The controller ID before the first controller election. */
     public static final int NO_CONTROLLER = -1;
 
-    /** Of a journal in which nothing was ever written. */
+    /** The state of an empty log. */
     public static final JournalState BLANK = new JournalState(Stamp.NONE, Set.of(), ClusterState.empty(NO_CONTROLLER));
 
     public JournalState {
@@ -27,14 +27,14 @@ public record JournalState(Stamp last, Set<Integer> voters, ClusterState state) 
     }
 
     /**
-     * Of a journal in which nothing was ever written. Its node may be one that lost its disk, and with it what it had
-     * acknowledged: its voice counts for nothing until it holds what the cluster holds.
+     * Returns whether the log is empty. Its node may have lost its disk, including entries that it had acknowledged, so
+     * it does not count toward a majority until it has caught up.
      */
     public boolean isBlank() {
         return last.equals(Stamp.NONE);
     }
 
-    /** With one more commit. */
+    /** Returns the state after one more entry. */
     public JournalState with(Entry entry) {
         Invariants.check(entry.base().equals(last), "%s does not follow %s", entry.stamp(), last);
         return new JournalState(entry.stamp(), entry.votersAfter(), state.apply(entry.changes()));

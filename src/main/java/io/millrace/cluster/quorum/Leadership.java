@@ -17,10 +17,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * How a node leads a term: all its commits come from here, each behind the last one when that is effective, and beats tell that it is
- * there. A leader that a majority does not answer, or that cannot write, ends by itself. Owned by the {@link QuorumNode}.
+ * The leader role. The leader appends all entries of its term, each after the previous one is committed, and sends
+ * heartbeats. It steps down if a majority stops responding (check-quorum) or if it cannot write its log. Owned by the
+ * {@link QuorumNode}.
  *
- * <p>Beats come from the thread that writes the journal, so that a node whose disk is stuck falls silent and is replaced.
+ * <p>Heartbeats are sent from the thread that writes the log, so a leader with a stalled disk stops sending them and is
+ * replaced.
  */
 final class Leadership {
     private static final long BEAT_MS = 300;
@@ -43,7 +45,7 @@ final class Leadership {
         this.vouching = new Vouching(nodeId);
     }
 
-    /** Brings the first commit of a term, which is in this journal, onto a majority. */
+    /** Replicates the first entry of a term, which is already in the local log, to a majority. */
     void start(Entry start) {
         Round round = new Round(start, nodeId);
         agenda.become(new Starting(round));
@@ -51,7 +53,7 @@ final class Leadership {
         count(round);
     }
 
-    /** Says again what was perhaps lost, that this node leads, or that it does not any more. */
+    /** Resends the in-flight entry, runs check-quorum, and either steps down or sends a heartbeat if one is due. */
     void tick() {
         agenda.duty().pending().ifPresent(round -> peers.tell(round::lacks, new Append(round.entry(), true)));
         if (!agenda.isLeading()) {
@@ -61,14 +63,14 @@ final class Leadership {
         if (!voters.contains(nodeId) || !vouching.isFollowedBy(voters, agenda.nowMs())) {
             resign("a majority of nodes %s does not answer this one".formatted(voters));
         } else if (keeper.highestTerm() > keeper.tail().last().term()) {
-            agenda.follow(); // some journal gave its word for more, and can follow nothing less
+            agenda.follow(); // a node voted in a higher term and will reject this one
             hearing.skipTurn(agenda.nowMs());
         } else if (agenda.nowMs() - beatAtMs >= BEAT_MS) {
             beat();
         }
     }
 
-    /** Says that this node leads, and what is effective. */
+    /** Broadcasts a heartbeat with the commit position. */
     void beat() {
         beat++;
         beatAtMs = agenda.nowMs();
@@ -77,7 +79,7 @@ final class Leadership {
         vouch();
     }
 
-    /** A journal heard a beat. */
+    /** Handles a heartbeat response. */
     void onFollows(int from, Follows follows) {
         if (agenda.isLeading() && follows.term() == keeper.tail().last().term()) {
             vouching.onFollows(from, follows.number(), agenda.nowMs());
@@ -86,7 +88,7 @@ final class Leadership {
         onAppended(from, new Appended(follows.last()));
     }
 
-    /** A blank journal wants the history. */
+    /** Handles a snapshot request from a node with an empty log. */
     void onAsk(int from, Ask ask) {
         if (agenda.isLeading() && vouching.isNew(from, ask.nonce(), beat + 1)) {
             beat();
@@ -98,7 +100,10 @@ final class Leadership {
                 .forEach((node, nonce) -> peers.tell(node, new Vouched(nonce, keeper.history())));
     }
 
-    /** Takes a commit that follows the last one, or says why not: what is effective meanwhile. */
+    /**
+     * Appends a proposed entry if it follows the last one and no entry is in flight. Otherwise responds with the commit
+     * position.
+     */
     void onPropose(int from, Propose propose) throws IOException {
         Entry entry = propose.entry();
         boolean isNext = keeper.tail().last().equals(entry.base()) && !entry.startsTerm();
@@ -113,7 +118,7 @@ final class Leadership {
         }
     }
 
-    /** Another journal took a commit. */
+    /** Handles an append response. */
     void onAppended(int from, Appended appended) {
         agenda.duty().pending().ifPresent(round -> {
             round.onAppended(from, appended.last());
@@ -134,7 +139,7 @@ final class Leadership {
         beat();
     }
 
-    /** Ends what this node does about leading, and leaves it to others for a while. */
+    /** Steps down as leader or candidate, and backs off so that another node can be elected. */
     void resign(String why) {
         if (!(agenda.duty() instanceof Following)) {
             agenda.follow();

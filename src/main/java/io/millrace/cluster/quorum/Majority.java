@@ -3,7 +3,7 @@ package io.millrace.cluster.quorum;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** More than half of the voters; any two majorities have a node in common. Stateless. */
+/** Majority arithmetic. A majority is more than half of the voters, so any two majorities overlap. Stateless. */
 public final class Majority {
     private Majority() {}
 
@@ -15,7 +15,7 @@ public final class Majority {
         return voters.size() / 2 + 1;
     }
 
-    /** Says, as part of a sentence, that too few journals are here, and what a person can do. */
+    /** Returns a sentence fragment that reports the missing majority and tells the operator what to do. */
     static String missing(Set<Integer> voters, Set<Integer> here) {
         return "%d metadata journals of nodes %s are needed, but only those of nodes %s are here: start the others. If their disks are lost for good, see millrace cluster recover"
                 .formatted(needed(voters), new TreeSet<>(voters), new TreeSet<>(here));

@@ -4,37 +4,37 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What nodes say to each other about their journals. Any of these may be lost, late, doubled or overtaken. Immutable.
+ * The messages of the metadata quorum protocol. Any message may be lost, delayed, duplicated or reordered. Immutable.
  *
- * <p>Where one is <i>elected</i>, it is of the way in which journals elect; without that it is of the way before, which knows none of
- * the messages that are {@linkplain #isOfElections of elections}.
+ * <p>A message with {@code elected} set belongs to the leader election protocol. Without it, the message belongs to the
+ * legacy protocol, which does not understand any {@linkplain #isOfElections election message}.
  */
 public sealed interface Message {
     /**
-     * Write this commit to your journal.
+     * Append request.
      *
-     * @param elected whether it comes from a leader
+     * @param elected whether the sender is an elected leader
      */
     record Append(Entry entry, boolean elected) implements Message {}
 
-    /** My journal holds everything up to this commit of its term. */
+    /** Append response: the sender's log has everything up to this position in its term. */
     record Appended(Stamp last) implements Message {}
 
-    /** My journal gave its word for a higher term. */
+    /** Rejection: the sender has already voted in the given term. */
     record Refused(long promisedTerm) implements Message {}
 
     /**
-     * Give your word for this term and say what you have.
+     * Vote request.
      *
-     * @param elected whether the sender is going to lead the term
+     * @param elected whether the sender intends to lead the term
      */
     record Prepare(long term, boolean elected) implements Message {}
 
     /**
-     * My word, and what I have.
+     * Vote response: grants the vote and describes the sender's log.
      *
-     * @param clusterId empty where the journal does not know it yet
-     * @param changed whether there ever was a commit that did more than to start a term
+     * @param clusterId empty if the log does not contain it yet
+     * @param changed whether the log has any entry that did more than start a term
      */
     record Promised(long term, Stamp last, Set<Integer> voters, String clusterId, boolean changed) implements Message {
         public Promised {
@@ -42,14 +42,14 @@ public sealed interface Message {
         }
     }
 
-    /** Send me your whole history. */
+    /** Snapshot request. */
     record Fetch() implements Message {}
 
     /**
-     * A whole history.
+     * A snapshot of the sender's entire log.
      *
-     * @param effective last commit that the sender knows to be on a majority
-     * @param recent stamps of the commits at its end, in order
+     * @param effective the sender's commit position
+     * @param recent the positions of the most recent entries, in order
      */
     record History(JournalState journal, Stamp effective, List<Stamp> recent) implements Message {
         public History {
@@ -58,52 +58,58 @@ public sealed interface Message {
     }
 
     /**
-     * This commit is on a majority; who does not have it should ask.
+     * Announces the sender's commit position. A receiver that lacks the entry should fetch it.
      *
-     * @param term highest term the sender gave its word for
-     * @param elected whether journals elected behind this commit
+     * @param term the highest term that the sender has voted in
+     * @param elected whether the log had switched to leader election as of this entry
      */
     record Effective(Stamp last, long term, boolean elected) implements Message {}
 
-    /** I hear no leader: what would you say if I stood? Binds nobody. */
+    /** Pre-vote request from a node that has no leader. Non-binding. */
     record Canvass() implements Message {}
 
     /**
-     * I hear no other leader, and this is what I have.
+     * Pre-vote response: the sender has no other leader.
      *
-     * @param term highest term that I gave my word for
-     * @param standing as if it were promised, for no term
+     * @param term the highest term that the sender has voted in
+     * @param standing the sender's log, described as in a vote response but without a term
      */
     record Polled(long term, Promised standing) implements Message {}
 
     /**
-     * I lead this term.
+     * The leader's heartbeat.
      *
-     * @param number raised with each beat
-     * @param effective last commit on a majority
+     * @param number incremented with each heartbeat
+     * @param effective the leader's commit position
      */
     record Beat(long term, long number, Stamp effective) implements Message {}
 
-    /** I heard that beat, and my journal, which is not blank, ends here. */
+    /** Heartbeat response, with the last position in the sender's log. Not sent if the log is empty. */
     record Follows(long term, long number, Stamp last) implements Message {}
 
-    /** My journal is blank: send me the history as soon as it is sure that you lead. */
+    /**
+     * Snapshot request from a node with an empty log. The leader responds once it has confirmed its leadership with a
+     * majority.
+     */
     record Ask(long nonce) implements Message {}
 
-    /** The history for who asked with this nonce: it held all that was effective at that moment. */
+    /**
+     * The response to the request with this nonce: a snapshot that includes everything committed at the time of the
+     * request.
+     */
     record Vouched(long nonce, History history) implements Message {}
 
     /**
-     * Have this commit follow your last one.
+     * Asks the leader to append an entry after its last one.
      *
-     * @param passedOn whether it was sent on already, by a node that is not the leader
+     * @param passedOn whether a non-leader has already forwarded the proposal
      */
     record Propose(Entry entry, boolean passedOn) implements Message {}
 
-    /** I do not lead any more, or do not stand. */
+    /** The sender has stepped down as leader or candidate. */
     record Resigned(long term) implements Message {}
 
-    /** Whether only nodes understand it that know that journals elect. */
+    /** Returns whether only nodes that support leader election understand this message. */
     default boolean isOfElections() {
         if (this instanceof Append append) {
             return append.elected();

@@ -10,12 +10,18 @@ import java.util.function.IntPredicate;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** The nodes that are alive, this one among them, what they are told, and which of them were heard. Owned by the {@link QuorumNode}. */
+/**
+ * The live nodes, including this one. Sends messages to them and tracks which of them have been heard from. Owned by
+ * the {@link QuorumNode}.
+ */
 public final class Peers {
-    /** For so long news is repeated at every occasion, because a message may be lost or come before its receiver listens. */
+    /**
+     * How long a new commit position is resent on every tick, because a message may be lost or arrive before its
+     * receiver listens.
+     */
     private static final long NEWS_MS = 1_000;
 
-    /** Between two repetitions of what is no news: a cluster with nothing to do should cost next to nothing. */
+    /** The interval for resending an unchanged commit position, which keeps an idle cluster cheap. */
     private static final long REMINDER_INTERVAL_MS = 1_000;
 
     private final int nodeId;
@@ -25,7 +31,7 @@ public final class Peers {
     private SortedSet<Integer> alive;
     private final SortedSet<Integer> heard;
 
-    /** What was said last; null when somebody new may not have heard it. */
+    /** The last announcement; null if a new member may have missed it. */
     private @Nullable Effective said;
 
     private long saidAtMs;
@@ -40,7 +46,7 @@ public final class Peers {
         this.heard = new TreeSet<>(Set.of(nodeId));
     }
 
-    /** Takes the nodes that are alive; whether some are new. */
+    /** Updates the live nodes, and returns whether any are new. */
     boolean become(List<Integer> members) {
         boolean isGrowing = !alive.containsAll(members);
         inOrder = List.copyOf(members);
@@ -50,7 +56,7 @@ public final class Peers {
         return isGrowing;
     }
 
-    /** Notes that a node spoke, so that it listens as well; whether that is news. */
+    /** Records a message from a node, which shows that it is also listening. Returns whether it was the first. */
     boolean onMessageFrom(int member) {
         boolean news = alive.contains(member) && heard.add(member);
         if (news) {
@@ -59,17 +65,17 @@ public final class Peers {
         return news;
     }
 
-    /** The nodes that are alive, the oldest one first: the same order everywhere, as a rule. */
+    /** Returns the live nodes, oldest first. The order is normally the same on all nodes. */
     List<Integer> inOrder() {
         return inOrder;
     }
 
-    /** Whether this node is the oldest. */
+    /** Returns whether this node is the oldest member. */
     public boolean isFirst() {
         return inOrder.indexOf(nodeId) == 0;
     }
 
-    /** Those that have spoken since they are here, and this node. */
+    /** Returns this node and the nodes that have sent a message since they joined. */
     public SortedSet<Integer> heard() {
         return heard;
     }
@@ -91,9 +97,9 @@ public final class Peers {
     }
 
     /**
-     * Tells the others again what is effective, if it is time to.
+     * Announces the commit position again if that is due.
      *
-     * @param settled whether this node waits for nothing that one of them may have to say
+     * @param settled whether this node is not waiting for any response from the others
      */
     public void remind(Effective effective, boolean settled, long nowMs) {
         if (!settled || !effective.equals(said)) {

@@ -8,32 +8,32 @@ import java.util.function.Consumer;
 /**
  * Changes that this node wants to commit. Immutable.
  *
- * @param expectedVersion version of the image they were decided on
- * @param deadlineMs on the clock that drives the node; then the answer is that it is not known
- * @param reply called once, on the owner of the node
+ * @param expectedVersion the version of the image that the changes were computed from
+ * @param deadlineMs on the node's clock; after it, the outcome is reported as unknown
+ * @param reply called once, on the context that owns the node
  */
 public record Proposal(List<MetadataChange> changes, long expectedVersion, long deadlineMs, Consumer<Result> reply) {
     public Proposal {
         changes = List.copyOf(changes);
     }
 
-    /** What came of it. */
+    /** The result of a proposal. */
     public sealed interface Result {}
 
-    /** Committed, or somebody else was first. */
+    /** The proposal was committed, or lost to a concurrent one. */
     public record Decided(CommitOutcome outcome) implements Result {}
 
     /**
-     * Nothing was changed, and never will be.
+     * The proposal was rejected and will never be committed.
      *
-     * @param why a sentence for a person
+     * @param why a user-facing message
      */
     public record Refused(String why) implements Result {}
 
     /**
-     * It may still turn up or not.
+     * The outcome is unknown: the proposal may still be committed.
      *
-     * @param why a sentence for a person
+     * @param why a user-facing message
      */
     public record Undecided(String why) implements Result {}
 }

@@ -9,8 +9,8 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What this node wants to commit, one thing at a time: it is made into a commit, said to the leader until the history tells what became
- * of it, and answered then. Owned by the {@link QuorumNode}.
+ * Drives this node's proposals, one at a time. It turns a proposal into an entry, resends it to the leader until the
+ * committed log shows the outcome, and then completes it. Owned by the {@link QuorumNode}.
  */
 final class Proposals {
     private final int nodeId;
@@ -39,13 +39,16 @@ final class Proposals {
         this.sequence = random.nextLong();
     }
 
-    /** Takes a proposal. One before it that has no answer was given up by its maker, while this node stood still and no time passed here. */
+    /**
+     * Accepts a proposal. If an earlier one is still pending, its caller gave up on it while this node was stalled and
+     * its clock did not advance.
+     */
     void take(Proposal proposal) {
         abandon("no answer in time");
         attempt = new Attempt(proposal);
     }
 
-    /** Answers one that waits, before its time: it may still turn up. */
+    /** Completes the pending proposal as undecided before its deadline. It may still be committed. */
     void abandon(String why) {
         Attempt waiting = attempt;
         if (waiting != null) {
@@ -53,7 +56,7 @@ final class Proposals {
         }
     }
 
-    /** Answers one that waited for too long: it may still turn up. */
+    /** Completes the pending proposal as undecided if its deadline has passed. It may still be committed. */
     void expire(String why) {
         Attempt waiting = attempt;
         if (waiting != null && waiting.isOverdue(agenda.nowMs())) {
@@ -61,7 +64,10 @@ final class Proposals {
         }
     }
 
-    /** Answers what the history answers; else the commit that is to follow what is effective here. */
+    /**
+     * Completes the pending proposal if the committed log shows its outcome. Otherwise returns the entry to append to
+     * the committed log.
+     */
     Optional<Entry> next() {
         Attempt waiting = attempt;
         if (waiting == null) {
@@ -82,7 +88,9 @@ final class Proposals {
         return entry;
     }
 
-    /** Says the commit that waits, if it is time to: first to the leader, then to any node, which passes it on. */
+    /**
+     * Sends the pending entry if that is due: first to the leader, and on retries to a random node, which forwards it.
+     */
     void say(Entry entry) throws IOException {
         Attempt waiting = attempt;
         if (waiting == null || !waiting.isToBeSaid(agenda.nowMs())) {
@@ -92,7 +100,7 @@ final class Proposals {
         Propose propose = new Propose(entry, false);
         if (agenda.isLeading()) {
             leadership.onPropose(nodeId, propose);
-            next(); // where this node alone is the majority, that was all
+            next(); // already committed if this node alone is a majority
         } else if (isFirst && hearing.isLed(agenda.nowMs())) {
             peers.tell(hearing.leader(), propose);
         } else {
@@ -100,7 +108,10 @@ final class Proposals {
         }
     }
 
-    /** Another node wants something. Who does not lead passes it on once: perhaps the sender alone cannot reach the leader. */
+    /**
+     * Handles another node's proposal. A non-leader forwards it once, since the sender may be the only node that cannot
+     * reach the leader.
+     */
     void onPropose(int from, Propose propose, Effective here) throws IOException {
         if (agenda.isLeading()) {
             leadership.onPropose(from, propose);

@@ -24,12 +24,13 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /**
- * One node's part in keeping the cluster's metadata: pure, driven by messages and ticks. Owned by one context; the package comment has
- * the protocol.
+ * One member of the metadata quorum: a state machine that is driven by messages and ticks and does no I/O itself. Owned
+ * by one context. The package documentation describes the protocol.
  *
- * <p>This is its face, which hands what comes in to the part it is for: {@link JournalKeeper} guards the journal, {@link CatchUp}
- * keeps it level with the others, {@link Hearing} knows who leads, {@link Candidacy} and {@link Leadership} are what a node does that
- * is to lead itself, {@link Proposals} has what it wants to commit, and {@link Agenda} knows which of this is under way.
+ * <p>This class is a facade that dispatches to its components. {@link JournalKeeper} guards the log, {@link CatchUp}
+ * replicates as a follower, {@link Hearing} tracks the leader, {@link Candidacy} and {@link Leadership} implement the
+ * candidate and leader roles, {@link Proposals} drives this node's proposals, and {@link Agenda} holds the current
+ * role.
  */
 public final class QuorumNode {
     private final JournalKeeper keeper;
@@ -44,19 +45,19 @@ public final class QuorumNode {
     private final Proposals proposals;
     private boolean begun;
 
-    /** Everything around the node. Messages come back later, through the methods of the node. */
+    /** The node's environment. Responses arrive later, through the node's methods. */
     public interface Outside {
         void send(int nodeId, Message message);
 
-        /** The metadata moved on. */
+        /** Called when the committed state advances. */
         void effective(ClusterState state);
     }
 
     /**
-     * A node over an open journal.
+     * Creates a node on an open metadata log.
      *
-     * @param founders which nodes with blank journals found a cluster
-     * @param earlier how commits are ordered as long as not all members know that journals elect
+     * @param founders decides which nodes with empty logs may bootstrap a cluster
+     * @param earlier the legacy protocol, which orders commits until all members support leader election
      */
     public QuorumNode(
             int nodeId,
@@ -76,27 +77,27 @@ public final class QuorumNode {
         this.catchUp = new CatchUp(keeper, peers, agenda, hearing, this.earlier, random.nextLong());
     }
 
-    /** Last commit that is effective as far as this node knows. */
+    /** Returns the commit position known to this node. */
     public Stamp effective() {
         return keeper.effective().last();
     }
 
-    /** Identity of the cluster whose history this node has; empty where it has none. */
+    /** Returns the cluster ID in this node's log; empty if there is none. */
     public String clusterId() {
         return keeper.tail().state().image().clusterId();
     }
 
-    /** Whether all commits come from this node. */
+    /** Returns whether this node is the quorum leader. */
     public boolean isLeading() {
         return agenda.isLeading();
     }
 
-    /** Whether the history here was begun by a leader that journals elected. */
+    /** Returns whether this node's log has switched to leader election. */
     public boolean isOfElections() {
         return keeper.isOfElections();
     }
 
-    /** What keeps this node from knowing or changing the metadata, as part of a sentence; empty when nothing does. */
+    /** Returns why this node cannot read or change the metadata, as a sentence fragment; empty if it can. */
     public String obstacle() {
         if (!isElecting()) {
             return earlier.map(EarlierWay::obstacle).orElse("");
@@ -112,7 +113,7 @@ public final class QuorumNode {
         return agenda.obstacle().isEmpty() ? "no node leads the metadata" : agenda.obstacle();
     }
 
-    /** Who is there to talk to, the oldest one first. */
+    /** Updates the live members, which are given oldest first. */
     public void onMembers(List<Integer> inOrder) throws IOException {
         if (peers.become(inOrder)) {
             hearing.onNewcomer();
@@ -123,23 +124,23 @@ public final class QuorumNode {
         advance();
     }
 
-    /** Goes on after the way before has moved on. */
+    /** Resumes after the legacy protocol has made progress. */
     public void proceed() throws IOException {
         advance();
     }
 
-    /** Takes a proposal, in the place of one that has no answer yet. */
+    /** Submits a proposal, replacing any pending one. */
     public void propose(Proposal proposal) throws IOException {
         proposals.take(proposal);
         advance();
     }
 
-    /** Nothing will be heard any more: what was proposed is not waited for. */
+    /** Stops waiting for the pending proposal, because no more messages will arrive. */
     public void abandon(String why) {
         proposals.abandon(why);
     }
 
-    /** Time passed: repeats what was perhaps lost, gives up what takes too long. */
+    /** Advances the clock: resends messages that may have been lost, and times out stalled steps. */
     public void tick(long now) throws IOException {
         begun = true;
         agenda.passTo(now);
@@ -160,14 +161,14 @@ public final class QuorumNode {
         advance();
     }
 
-    /** Stands where no leader is heard. */
+    /** Runs for election if there is no leader. */
     private void elect() throws IOException {
         if (begun && isElecting() && agenda.isFollowing() && !hearing.isLed(agenda.nowMs())) {
             candidacy.stand();
         }
     }
 
-    /** Whether journals elect here, and not the way before has the say. */
+    /** Returns whether this node uses leader election rather than the legacy protocol. */
     private boolean isElecting() {
         return earlier.isEmpty()
                 || keeper.isOfElections()
@@ -181,15 +182,18 @@ public final class QuorumNode {
                 effective(), keeper.term(), keeper.effective().state().journalsElect());
     }
 
-    /** This node stops, or its journal cannot be written: who leads without one keeps everybody waiting. */
+    /**
+     * Steps down because this node is stopping or cannot write its log. A leader that cannot write would block all
+     * commits.
+     */
     public void resign(String why) {
         leadership.resign(why);
     }
 
-    /** A message arrived. */
+    /** Handles a message from another node. */
     public void onMessage(int from, Message message) throws IOException {
         if (!begun) {
-            return; // it is not known yet what time it is
+            return; // no tick has set the clock yet
         }
         if (peers.onMessageFrom(from)) {
             hearing.onNewcomer();
@@ -222,7 +226,7 @@ public final class QuorumNode {
         advance();
     }
 
-    /** Something came that this node asked for, as one that leads or wants to. */
+    /** Handles a message addressed to this node as leader or candidate. */
     private void onAnswer(int from, Message message) throws IOException {
         if (message instanceof Appended appended) {
             leadership.onAppended(from, appended);
@@ -281,7 +285,7 @@ public final class QuorumNode {
         }
     }
 
-    /** Answers what can be answered, then says again what waits. */
+    /** Completes the pending proposal if its outcome is known, and otherwise resends it. */
     private void advance() throws IOException {
         Optional<Entry> waiting = proposals.next();
         if (isElecting()) {
@@ -293,7 +297,7 @@ public final class QuorumNode {
         }
     }
 
-    /** Nodes whose journals count. */
+    /** Returns the current voter set. */
     public Set<Integer> voters() {
         return keeper.tail().voters();
     }

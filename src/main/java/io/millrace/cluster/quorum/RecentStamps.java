@@ -5,15 +5,17 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 
-/** The last commits a journal took, to tell what became of one's own. Confined to its owner. */
+/**
+ * The positions of the most recently appended entries, used to determine the outcome of this node's proposals. Confined
+ * to its owner.
+ */
 public final class RecentStamps {
     private static final int CAPACITY = 64;
 
     private final Deque<Stamp> stamps = new ArrayDeque<>();
 
     void add(Stamp stamp) {
-        stamps.removeIf(
-                other -> other.version() >= stamp.version()); // a new term may begin below what was never effective
+        stamps.removeIf(other -> other.version() >= stamp.version()); // a new term may overwrite uncommitted entries
         stamps.addLast(stamp);
         if (stamps.size() > CAPACITY) {
             stamps.removeFirst();
@@ -25,7 +27,7 @@ public final class RecentStamps {
         others.forEach(this::add);
     }
 
-    /** The commit that got a version; empty when that is too long ago. */
+    /** Returns the position of the entry with this version; empty if it is too old. */
     Optional<Stamp> at(long version) {
         return stamps.stream().filter(stamp -> stamp.version() == version).findFirst();
     }

@@ -3,12 +3,12 @@ package io.millrace.cluster.quorum;
 import java.util.HashSet;
 import java.util.Set;
 
-/** One commit on its way to a majority of journals. Owned by its {@link QuorumNode}. */
+/** Tracks the replication of one entry to a majority. Owned by its {@link QuorumNode}. */
 public final class Round {
     private final Entry entry;
     private final Set<Integer> holders = new HashSet<>();
 
-    /** A round for a commit that this node's own journal holds already. */
+    /** Creates a round for an entry that is already in the local log. */
     public Round(Entry entry, int self) {
         this.entry = entry;
         holders.add(self);

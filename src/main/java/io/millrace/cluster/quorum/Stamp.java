@@ -1,26 +1,27 @@
 package io.millrace.cluster.quorum;
 
 /**
- * Where a commit stands in the history of the metadata, and whose it is. Immutable.
+ * The position of an entry in the metadata log, and the identity of its proposer. Immutable.
  *
- * <p>Term and version order all commits: within a term each version is given away once, by the compare-and-set on the
- * head register, and a term begins above everything that was effective before it. Writer and sequence tell two commits
- * apart that were tried for the same place.
+ * <p>Term and version, the equivalent of Raft's term and index, order all entries. Within a term each version is
+ * assigned once, by the leader or, in the legacy protocol, by a compare-and-set on the head register. A term starts
+ * after everything committed before it. Writer and sequence distinguish entries that were proposed for the same
+ * position.
  *
- * @param term raised whenever the register had to be built anew from journals
- * @param version of the image with this commit
- * @param writer node id
- * @param sequence never used twice by a writer, also not after a restart
+ * @param term increases with every election or, in the legacy protocol, whenever the register is rebuilt from the logs
+ * @param version the image version after this entry
+ * @param writer the proposer's node ID
+ * @param sequence never reused by a writer, even after a restart
  */
 public record Stamp(long term, long version, int writer, long sequence) {
-    /** Of a journal in which nothing was ever written. */
+    /** The position of an empty log. */
     public static final Stamp NONE = new Stamp(0, 0, 0, 0);
 
     public boolean isAfter(Stamp other) {
         return term > other.term || (term == other.term && version > other.version);
     }
 
-    /** Whether a journal that ends here holds a commit: the same term has one history. */
+    /** Returns whether a log that ends at this position contains the given entry. Logs never diverge within a term. */
     public boolean covers(Stamp commit) {
         return equals(commit) || (term == commit.term && version > commit.version);
     }

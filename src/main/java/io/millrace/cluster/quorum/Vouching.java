@@ -8,9 +8,12 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Who answered which beat of a leader. That tells it whether it still leads, and whether it led after somebody asked: a blank journal may
- * have lost what it had acknowledged, so it takes the history only of a leader that a majority of the others followed since. Owned by
- * the {@link Leadership}.
+ * Check-quorum: tracks which heartbeat each node last acknowledged, so that the leader knows whether a majority still
+ * follows it. Owned by the {@link Leadership}.
+ *
+ * <p>It also confirms leadership for snapshot requests, like Raft's ReadIndex. A node with an empty log may have lost
+ * entries that it had acknowledged, so it accepts a snapshot only from a leader that a majority, not counting that
+ * node, has acknowledged since the request.
  */
 final class Vouching {
     private final int nodeId;
@@ -19,14 +22,14 @@ final class Vouching {
 
     private record Answer(long beat, long atMs) {}
 
-    /** @param since first beat whose answers count */
+    /** @param since the first heartbeat whose responses count */
     private record Question(long nonce, long since) {}
 
     Vouching(int nodeId) {
         this.nodeId = nodeId;
     }
 
-    /** A term begins, which a majority of these nodes took just now. */
+    /** Starts a term whose first entry a majority of these voters has just appended. */
     void begin(Set<Integer> voters, long nowMs) {
         questions.clear();
         answers.clear();
@@ -37,7 +40,7 @@ final class Vouching {
         answers.merge(from, new Answer(beat, nowMs), (old, now) -> new Answer(Math.max(old.beat(), beat), nowMs));
     }
 
-    /** Whether a majority, with this node, answered lately. */
+    /** Returns whether a majority, including this node, has responded within the timeout. */
     boolean isFollowedBy(Set<Integer> voters, long nowMs) {
         Set<Integer> fresh = new HashSet<>(Set.of(nodeId));
         answers.forEach((node, answer) -> {
@@ -48,7 +51,7 @@ final class Vouching {
         return Majority.of(voters, fresh);
     }
 
-    /** Notes a question; whether it was not known yet. */
+    /** Records a snapshot request, and returns whether it is new. */
     boolean isNew(int from, long nonce, long nextBeat) {
         Question known = questions.get(from);
         if (known != null && known.nonce() == nonce) {
@@ -58,7 +61,7 @@ final class Vouching {
         return true;
     }
 
-    /** The questions that can be answered now, by node; they are forgotten here. */
+    /** Removes the requests that can now be served, and returns their nonces by node ID. */
     Map<Integer, Long> take(Set<Integer> voters) {
         Map<Integer, Long> nonces = new TreeMap<>();
         for (Iterator<Map.Entry<Integer, Question>> all = questions.entrySet().iterator(); all.hasNext(); ) {

@@ -1,26 +1,34 @@
 /**
- * How several nodes keep one history of the metadata: pure rules over journals that may be cut off, and messages that may be lost. May
- * depend on cluster and common.
+ * The metadata quorum: a Raft-like consensus protocol that replicates the metadata log. The code does no I/O itself,
+ * and tolerates network partitions and lost messages. May depend on cluster and common.
  *
- * <p><b>The history</b> is a sequence of commits. A commit is all or nothing, holds any number of changes, and has a {@link
- * io.millrace.cluster.quorum.Stamp}: term, version, writer, sequence. It is <i>effective</i>, so that it is answered, shown and acted on,
- * once it is in the journals of a majority of the voters, which are the registered brokers; a commit that changes the voters, by one at
- * a time, needs a majority of the old and of the new ones.
+ * <p><b>Log and commit.</b> An entry is atomic, holds any number of changes, and has a position ({@link
+ * io.millrace.cluster.quorum.Stamp}): term, version, writer and sequence. It is committed ({@code effective} in the
+ * code) once it is in the logs of a majority of the voters, and only then is it acknowledged, published and applied.
+ * The voters are the registered brokers. They change one at a time, and such an entry needs a majority of both the old
+ * and the new voter set.
  *
- * <p><b>A term</b> has one leader, and all its commits come from there, each behind the last one when that is effective. Others propose
- * theirs to it, and see by the history what came of them, so that lost, late and doubled proposals do no harm.
+ * <p><b>Terms.</b> A term has one leader, which appends all of its entries, each after the previous one is committed.
+ * Other nodes send it proposals and learn their outcome from the committed log, so lost, delayed and duplicated
+ * proposals are harmless.
  *
- * <p><b>An election</b> begins when a voter hears no leader: at once at the oldest member, later at each next one. It asks what the
- * others would say, which binds nobody, then for their word to take nothing of lower terms, which each journal gives once for each term.
- * Among a majority it finds all that was ever effective; it takes the highest (term, version) and writes the first commit of its term
- * behind that. A leader that a majority does not answer for two seconds, or that cannot write, gives up. Clocks and lists of members say
- * when somebody stands, never who is right.
+ * <p><b>Elections.</b> A voter without a leader starts an election: the oldest member immediately, and each younger one
+ * after a longer delay. The candidate first runs a non-binding pre-vote, then requests votes. Each node votes once per
+ * term, and from then on rejects entries from lower terms. Unlike in Raft, a voter does not compare logs. Instead, the
+ * winner adopts the log with the highest (term, version) in its majority, which includes every committed entry, and
+ * appends the first entry of its term to it. Clocks and the member list determine only when a node runs for election;
+ * safety never depends on them.
  *
- * <p><b>A node that lost its disk</b> comes back with a blank journal. It may have acknowledged what only it and a dead node had, so its
- * word does not count, and it takes the history only of a leader that a majority of the others followed after it asked. A cluster is
- * founded where all journals are blank and all nodes are there that are to found it.
+ * <p><b>Check-quorum.</b> A leader steps down if no majority has responded for two seconds, or if it cannot write its
+ * log.
  *
- * <p><b>Nothing waits for what cannot come:</b> every step is given up at a deadline, and the next one begins with what is known then.
+ * <p><b>Disk loss.</b> A node that lost its disk returns with an empty log. It may have acknowledged entries that only
+ * it and a dead node had, so its vote does not count, and it accepts a snapshot only from a leader that a majority, not
+ * counting that node, has acknowledged since the request. A cluster is bootstrapped when all logs are empty and all
+ * initial voters are present.
+ *
+ * <p><b>Liveness.</b> Every step is abandoned at a deadline, and the next attempt starts from the state known at that
+ * time.
  */
 @NullMarked
 package io.millrace.cluster.quorum;

@@ -3,11 +3,11 @@ package io.millrace.cluster.register;
 import io.millrace.cluster.register.Step.Idle;
 
 /**
- * What a {@link RegisterWay} is doing, how long it may take, and when it is to look at the register next. Owned by that node, whose
- * parts move it on.
+ * The current step of a {@link RegisterWay}, its deadline, and the time of the next register read. Owned by that node,
+ * whose components drive the transitions.
  *
- * <p>It does one thing at a time. A step that does not get on is given up at a deadline, and the next one begins by reading the
- * register again, so that nothing depends on any single message.
+ * <p>One step runs at a time. A stalled step is abandoned at its deadline, and the next one starts by reading the
+ * register again, so progress never depends on a single message.
  */
 final class Agenda {
     private static final long STEP_PATIENCE_MS = 1_500;
@@ -18,9 +18,9 @@ final class Agenda {
     private String obstacle = "the head register was not read yet";
     private long nowMs;
     private long stepDeadlineMs;
-    /** When the register is read again though nobody asks for anything. */
+    /** The time of the next register read if the node is idle. */
     private long refreshAtMs;
-    /** The register is not read before this. */
+    /** The earliest time for the next register read. */
     private long retryAtMs;
 
     long nowMs() {
@@ -40,7 +40,7 @@ final class Agenda {
         stepDeadlineMs = nowMs + STEP_PATIENCE_MS;
     }
 
-    /** Ends the step; the next one begins with the register. */
+    /** Ends the current step. The next one starts with the register. */
     void rest() {
         step = new Idle();
     }
@@ -49,24 +49,24 @@ final class Agenda {
         return step.dependsOnMessages() && nowMs >= stepDeadlineMs;
     }
 
-    /** Ends a step that came to nothing. */
+    /** Abandons a failed step. */
     void giveUp() {
         step.waitsFor().ifPresent(this::waitFor);
         rest();
         refresh();
     }
 
-    /** Has the register read again as soon as the step is over. */
+    /** Schedules a register read for when the current step ends. */
     void refresh() {
         refreshAtMs = nowMs;
     }
 
-    /** As {@link #refresh()}, unless that is due already. */
+    /** Like {@link #refresh()}, at the given time unless a read is due earlier. */
     void refreshBy(long atMs) {
         refreshAtMs = Math.min(refreshAtMs, atMs);
     }
 
-    /** Leaves the register alone for a moment. */
+    /** Backs off briefly from the register. */
     void pause() {
         retryAtMs = nowMs + RETRY_MS;
     }
@@ -79,19 +79,19 @@ final class Agenda {
         return nowMs >= refreshAtMs;
     }
 
-    /** What the register holds is in force here: nothing is to be done for a while. */
+    /** Called when the register's entry has been applied locally. The node then idles for a while. */
     void settle() {
         obstacle = "";
         refreshAtMs = nowMs + REFRESH_MS;
         rest();
     }
 
-    /** Says what the node waits for, as part of a sentence. */
+    /** Records what the node is waiting for, as a sentence fragment. */
     void waitFor(String why) {
         obstacle = why;
     }
 
-    /** What the node waits for; empty when for nothing. */
+    /** Returns what the node is waiting for; empty if nothing. */
     String obstacle() {
         return obstacle;
     }

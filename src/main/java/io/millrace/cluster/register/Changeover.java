@@ -5,9 +5,9 @@ import io.millrace.cluster.quorum.Peers;
 import java.util.function.BooleanSupplier;
 
 /**
- * Knows when a cluster can do without the register: all members know that journals elect, and either all registered nodes have been
- * there for a while, so that none of them comes back with an older version, or the register does not answer. Owned by the {@link
- * RegisterWay}.
+ * Decides when a cluster can switch from the register to leader election. All members must support elections. In
+ * addition, either the register is unresponsive, or all registered brokers have been present for a while, so that none
+ * returns with an older version. Owned by the {@link RegisterWay}.
  */
 final class Changeover {
     static final long SETTLED_MS = 60_000;
@@ -29,7 +29,7 @@ final class Changeover {
         this.settledMs = settledMs;
     }
 
-    /** The register answered, or did not. */
+    /** Records whether the register responded. */
     void onHead(boolean answered, long nowMs) {
         if (answered) {
             silentSinceMs = NEVER;
@@ -38,7 +38,7 @@ final class Changeover {
         }
     }
 
-    /** Time passed. */
+    /** Re-evaluates the conditions on a tick. */
     void look(long nowMs) {
         if (!allKnowElections.getAsBoolean()) {
             completeSinceMs = NEVER;

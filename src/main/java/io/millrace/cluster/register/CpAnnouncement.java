@@ -8,8 +8,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has the leader of the CP subsystem tell all nodes who its members are. Hazelcast does so every ten seconds only, and until
- * it has heard that a node that joins again can neither read the register nor become a member. Stateless.
+ * Makes the leader of the CP subsystem broadcast the CP member list. Hazelcast does so only every ten seconds, and
+ * until then a rejoining broker can neither read the register nor become a CP member. Stateless.
  */
 final class CpAnnouncement {
     private static final Logger LOG = LoggerFactory.getLogger(CpAnnouncement.class);
@@ -29,7 +29,7 @@ final class CpAnnouncement {
         }
     }
 
-    /** Does nothing on a node that does not lead the subsystem. */
+    /** Does nothing unless this broker leads the CP subsystem. */
     static void send(MetadataRaftGroupManager groups) {
         try {
             BROADCAST.invokeExact(groups);

@@ -23,33 +23,33 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the CP subsystem at its full number of members. Confined to the context of the store; does one thing at a time,
- * each under a deadline of its own.
+ * Keeps the CP subsystem at its full member count. Confined to the store's context. Runs one operation at a time, each
+ * with its own deadline.
  *
- * <p>CP members keep nothing on disk, so a node that restarted is a new one: it removes the member it was before, or one
- * whose node is gone, and has itself promoted in its place. A dead member is not removed before somebody takes its place:
- * of two members none can be missed. When a majority is gone for good, the master resets the subsystem once enough nodes are
- * there; what it held is in the journals.
+ * <p>CP members persist nothing, so a restarted broker is a new member. It removes its previous identity, or a member
+ * whose broker is gone, and promotes itself in its place. A dead member is not removed until it has a replacement,
+ * because a group of two tolerates no failure. If a majority is permanently lost, the master resets the subsystem once
+ * enough brokers are present; its contents are also in the metadata logs.
  */
 final class CpUpkeep {
     private static final Logger LOG = LoggerFactory.getLogger(CpUpkeep.class);
     private static final long CALL_DEADLINE_MS = 2_000;
     private static final long CHANGE_DEADLINE_MS = 10_000;
-    /** Longer than the gap when a Raft leader is killed, 2.5 s, or cut off, 5 s. */
+    /** Longer than the outage after a Raft leader is killed (2.5 s) or partitioned (5 s). */
     private static final long RESET_AFTER_MS = 9_000;
-    /** Where a majority of the processes that were CP members is seen to be gone. */
+    /** Applies when a majority of the former CP member processes is known to be gone. */
     private static final long RESET_AFTER_LOSS_MS = 3_000;
 
-    /** Since all were there to discover each other, which takes a second or two. */
+    /** Measured from when all members were present for discovery, which takes a second or two. */
     private static final long DISCOVERY_MAX_MS = 15_000;
 
-    /** Promotion of a node that was cut off for long and came back is a silent no-op of Hazelcast's. */
+    /** Hazelcast silently ignores the promotion of a broker that has returned from a long partition. */
     private static final long PROMOTION_PATIENCE_MS = 60_000;
 
-    /** How long a node that has just come is told who the CP members are, in case that it did not listen yet. */
+    /** How long the CP member list is re-announced to a new broker, in case it was not listening yet. */
     private static final long ANNOUNCE_MS = 10_000;
 
-    /** Between two looks while all is in order: each asks a majority. */
+    /** The check interval while the subsystem is healthy. Each check queries a majority. */
     private static final long QUIET_MS = 2_000;
 
     private static final long NEVER = -1;
@@ -68,7 +68,10 @@ final class CpUpkeep {
     private long quietUntilMs = NEVER;
     private String obstacle = "the CP subsystem was not looked at yet";
 
-    /** @param wantRestart told, as part of a sentence, why nothing but a new start of this node helps */
+    /**
+     * @param wantRestart called with the reason, as a sentence fragment, when this broker can recover only by
+     *     restarting
+     */
     CpUpkeep(HazelcastInstance hazelcast, Context context, int cpMemberCount, Consumer<String> wantRestart) {
         this.hazelcast = hazelcast;
         this.management = hazelcast.getCPSubsystem().getCPSubsystemManagementService();
@@ -77,17 +80,17 @@ final class CpUpkeep {
         this.wantRestart = wantRestart;
     }
 
-    /** What keeps this node from doing its part, as part of a sentence; empty when nothing does. */
+    /** Returns why this broker cannot participate, as a sentence fragment; empty if it can. */
     String obstacle() {
         return obstacle;
     }
 
-    /** Whether it falls to this node to reset: the oldest member. */
+    /** Returns whether this broker is the oldest member, which is responsible for resets. */
     private boolean isMaster() {
         return hazelcast.getCluster().getMembers().iterator().next().localMember();
     }
 
-    /** The head register answered, or did not. */
+    /** Records whether the head register responded. */
     void onHead(boolean answered, long nowMs) {
         if (answered) {
             headSilentSinceMs = NEVER;
@@ -97,7 +100,7 @@ final class CpUpkeep {
         }
     }
 
-    /** Nodes came or left. */
+    /** Called when the membership changes. */
     void onMembers(long nowMs) {
         announceUntilMs = nowMs + ANNOUNCE_MS;
         quietUntilMs = nowMs;
@@ -120,14 +123,14 @@ final class CpUpkeep {
         });
     }
 
-    /** Whether all is in order and nobody came or left lately. */
+    /** Returns whether the subsystem is healthy and the membership has not changed recently. */
     private boolean isQuiet(long nowMs) {
         return obstacle.isEmpty() && silentSinceMs == NEVER && headSilentSinceMs == NEVER && nowMs >= announceUntilMs;
     }
 
     /**
-     * Waits until the nodes have found each other. A reset that reached only some of them leaves those waiting for the others, who
-     * know of nothing and go on asking a subsystem that is no more: then it takes another one.
+     * Waits for CP discovery to complete. If a reset reached only some brokers, they wait for the rest, which keep
+     * calling a subsystem that no longer exists. Another reset is then required.
      */
     private Future<Void> discover(long nowMs) {
         silentSinceMs = NEVER;
@@ -165,7 +168,7 @@ final class CpUpkeep {
         return sinceMs != NEVER && nowMs - sinceMs >= (isMajorityGone() ? RESET_AFTER_LOSS_MS : RESET_AFTER_MS);
     }
 
-    /** As far as this node's own replica of the list of CP members tells; a node that has none says no. */
+    /** Decides from this broker's local copy of the CP member list. Returns false if it has none. */
     private boolean isMajorityGone() {
         Set<UUID> alive = members().stream().map(Member::getUuid).collect(Collectors.toSet());
         var cpMembers = raft().getMetadataGroupManager().getActiveMembers();
@@ -213,7 +216,7 @@ final class CpUpkeep {
         });
     }
 
-    /** The member this node was before it restarted; else one whose node is not there. */
+    /** Returns this broker's identity from before its restart, or else a member whose broker is absent. */
     private Optional<CPMember> replaceable(Collection<CPMember> cpMembers) {
         Address here = hazelcast.getCluster().getLocalMember().getAddress();
         Set<Address> alive = members().stream().map(Member::getAddress).collect(Collectors.toSet());
@@ -226,8 +229,8 @@ final class CpUpkeep {
     }
 
     /**
-     * Raft groups that this member should run but does not yet, or whose leader it does not know. Until there are none
-     * the death of a leader could stop the groups for good, though two of three members were alive.
+     * Returns the Raft groups that this member should run but does not yet, or whose leader it does not know. While
+     * there are any, a leader failure could stop the groups permanently even with two of three members alive.
      */
     private List<String> missingGroups() {
         Set<String> led = raft().getAllRaftNodes().stream()

@@ -2,20 +2,20 @@ package io.millrace.cluster.register;
 
 import io.millrace.cluster.quorum.Entry;
 
-/** What came of a call to the head register. Immutable. */
+/** The result of a call to the head register. Immutable. */
 public sealed interface HeadAnswer {
-    /** The register holds this commit. */
+    /** The register holds this entry. */
     record Holds(Entry entry) implements HeadAnswer {}
 
-    /** The register was never written since it was built. */
+    /** The register has not been written since it was created. */
     record Empty() implements HeadAnswer {}
 
-    /** The compare-and-set was done. */
+    /** The compare-and-set succeeded. */
     record Swapped() implements HeadAnswer {}
 
-    /** The register held something else; after a retry that may be the very value that was to be set. */
+    /** The compare-and-set found another value. After a retry, that may be the very value it tried to set. */
     record Lost() implements HeadAnswer {}
 
-    /** No answer in time; a compare-and-set may still be done later. */
+    /** The call timed out. A compare-and-set may still take effect later. */
     record Unknown(String why) implements HeadAnswer {}
 }

@@ -18,12 +18,12 @@ import java.io.IOException;
 import java.util.Optional;
 
 /**
- * How a node goes by the head register: it reads it, brings what it holds onto a majority of journals, and puts its own commit behind
- * that. A register that knows less than the journals is left to {@link TermStart}. Owned by the {@link RegisterWay}.
+ * Follows the head register: reads it, replicates its entry to a majority, and appends this node's entry after that
+ * one. If the register lags behind the metadata logs, {@link TermStart} takes over. Owned by the {@link RegisterWay}.
  *
  * <pre>
- *   Reading ──holds a commit──► (Fetching, where history is missing) ──► Replicating ──► in force
- *   Swapping ──the compare-and-set was done────────────────────────────────▲
+ *   Reading ──holds an entry──► (Fetching, if entries are missing) ──► Replicating ──► committed
+ *   Swapping ──compare-and-set succeeded───────────────────────────────────▲
  * </pre>
  */
 final class HeadFollower {
@@ -43,7 +43,7 @@ final class HeadFollower {
         this.terms = terms;
     }
 
-    /** Whether this node may believe that the register holds what is effective here. */
+    /** Returns whether this node can assume that the register holds its last committed entry. */
     boolean isCurrent() {
         JournalState tail = keeper.tail();
         return !tail.isBlank()
@@ -57,13 +57,13 @@ final class HeadFollower {
         register.read();
     }
 
-    /** Puts a commit behind what the register is believed to hold. */
+    /** Tries to append an entry after the one that the register is assumed to hold. */
     void put(Entry entry) {
         agenda.become(new Swapping(entry));
         register.swap(Optional.of(entry.base()), entry);
     }
 
-    /** The register answered. */
+    /** Handles a response from the register. */
     void onAnswer(HeadAnswer answer) throws IOException {
         if (agenda.step() instanceof Reading) {
             onRead(answer);
@@ -71,7 +71,7 @@ final class HeadFollower {
             onSwapped(swapping.entry(), answer);
         } else if (agenda.step() instanceof SwappingStart) {
             agenda.rest();
-            agenda.refresh(); // whatever it said: what the register holds now is what counts
+            agenda.refresh(); // regardless of the result, the register's current value decides
         }
     }
 
@@ -92,7 +92,7 @@ final class HeadFollower {
         }
     }
 
-    /** Brings what the register holds onto a majority of journals, unless it is known to be there. */
+    /** Replicates the register's entry to a majority, unless it is known to be committed. */
     private void follow(Entry head) throws IOException {
         Stamp last = keeper.tail().last();
         if (keeper.effective().last().covers(head.stamp())) {
@@ -103,7 +103,7 @@ final class HeadFollower {
             keeper.take(head);
             rounds.replicate(head);
         } else if (last.covers(head.stamp())) {
-            agenda.rest(); // the register moved on since: read it again
+            agenda.rest(); // the register has advanced since: read it again
         } else {
             agenda.become(new Fetching(head));
             agenda.waitFor("the history up to commit " + head.stamp() + " is missing here");

@@ -4,14 +4,14 @@ import io.millrace.cluster.quorum.Entry;
 import io.millrace.cluster.quorum.Stamp;
 import java.util.Optional;
 
-/** Port to the head register. Each call is answered by {@link RegisterWay#onHead}, always and once. */
+/** Port to the head register. Each call results in exactly one call to {@link RegisterWay#onHead}. */
 public interface HeadPort {
     void read();
 
     /**
-     * Puts a commit in the place of another.
+     * Replaces the register's entry by compare-and-set.
      *
-     * @param expected stamp of the commit that the register must hold; empty where it must hold nothing
+     * @param expected the position of the entry that the register must hold; empty if the register must be empty
      */
     void swap(Optional<Stamp> expected, Entry update);
 }

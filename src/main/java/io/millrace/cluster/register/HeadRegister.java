@@ -22,13 +22,13 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The head register: one {@code IAtomicReference} in the CP subsystem, with deadlines of its own. Confined to the
- * context of the store.
+ * The head register: one {@code IAtomicReference} in the CP subsystem, wrapped with timeouts. Confined to the store's
+ * context.
  *
- * <p>Hazelcast's calls may block or stay unanswered far beyond any timeout once the register lost its majority, so every
- * call is asynchronous, fetching the proxy happens on a worker of its own, once at a time, and what comes too late is
- * not known here. A proxy that did not answer is dropped: it may be of a register that a reset has
- * made an end of, which nobody tells.
+ * <p>Once the register has lost its majority, Hazelcast's calls can block or hang far beyond any timeout. Every call is
+ * therefore asynchronous, the proxy is fetched on a dedicated worker with one fetch at a time, and late results are
+ * treated as unknown. An unresponsive proxy is discarded, because a reset may have destroyed its register without any
+ * notification.
  */
 final class HeadRegister {
     private static final String NAME = "millrace-head";
@@ -41,7 +41,7 @@ final class HeadRegister {
     private @Nullable Value last;
     private final Consumer<NewerVersionException> onNewer;
 
-    /** A commit and the very bytes that the register holds for it, which a compare-and-set must present. */
+    /** An entry and its exact bytes in the register, which a compare-and-set must present. */
     private static final class Value {
         final Stamp stamp;
         final byte[] bytes;
@@ -53,11 +53,11 @@ final class HeadRegister {
     }
 
     /**
-     * A register.
+     * Creates a client for the register.
      *
-     * @param context where answers are given
-     * @param proxies where fetching a proxy may block
-     * @param onNewer is told of a commit that this version cannot follow
+     * @param context the context on which results are delivered
+     * @param proxies the worker for fetching a proxy, which may block
+     * @param onNewer called for an entry that this version does not support
      */
     HeadRegister(
             HazelcastInstance hazelcast,
@@ -70,7 +70,7 @@ final class HeadRegister {
         this.onNewer = onNewer;
     }
 
-    /** What it holds; never fails. */
+    /** Reads the register. The future never fails. */
     Future<HeadAnswer> read() {
         return reference()
                 .compose(reference -> Future.fromCompletionStage(reference.getAsync(), context)
@@ -79,7 +79,7 @@ final class HeadRegister {
                 .recover(this::unknown);
     }
 
-    /** Puts a commit in the place of another; never fails. */
+    /** Replaces the register's entry by compare-and-set. The future never fails. */
     Future<HeadAnswer> swap(Optional<Stamp> expected, Entry update) {
         Value held = last;
         if (expected.isEmpty()) {
@@ -111,7 +111,7 @@ final class HeadRegister {
                 .recover(this::unknown);
     }
 
-    @SuppressWarnings("NullAway") // null is what an IAtomicReference holds before anything was set
+    @SuppressWarnings("NullAway") // an IAtomicReference holds null until it is first set
     private static CompletionStage<Boolean> compareAndSet(
             IAtomicReference<byte[]> reference, byte @Nullable [] expected, byte[] update) {
         return reference.compareAndSetAsync(expected, update);

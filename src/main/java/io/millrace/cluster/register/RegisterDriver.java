@@ -21,8 +21,8 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The real head register under a {@link RegisterWay}, and its upkeep. Made before the node that it serves, and confined to that node's
- * context from {@link #start} on.
+ * Connects a {@link RegisterWay} to the real head register and runs CP maintenance. Created before the node that it
+ * serves, and confined to that node's context after {@link #start}.
  */
 public final class RegisterDriver implements HeadPort, EarlierWay.Maker {
     private static final int PROXY_THREADS = 2;
@@ -44,18 +44,19 @@ public final class RegisterDriver implements HeadPort, EarlierWay.Maker {
     private long nowMs;
     private long ticks;
 
-    /** What is done on the node's context, and may fail to write the journal. */
+    /** A task that runs on the node's context and may fail to write the metadata log. */
     @FunctionalInterface
     public interface Turn {
         void run() throws IOException;
     }
 
     /**
-     * A driver that does nothing yet.
+     * Creates a driver without starting it.
      *
-     * @param allKnowElections whether all members could do without the register
-     * @param wantRestart told, as part of a sentence, why nothing but a new start of this node helps
-     * @param onNewer told of a commit that this version cannot follow
+     * @param allKnowElections whether all members support leader election
+     * @param wantRestart called with the reason, as a sentence fragment, when this broker can recover only by
+     *     restarting
+     * @param onNewer called for an entry that this version does not support
      */
     public RegisterDriver(
             int nodeId,
@@ -85,9 +86,9 @@ public final class RegisterDriver implements HeadPort, EarlierWay.Maker {
     }
 
     /**
-     * Begins to look after the CP subsystem.
+     * Starts maintaining the CP subsystem.
      *
-     * @param onAnswer runs what follows from an answer of the register
+     * @param onAnswer runs the task that handles a response from the register
      */
     public void start(Vertx vertx, Context context, Consumer<Turn> onAnswer) {
         WorkerExecutor proxies = vertx.createSharedWorkerExecutor(
@@ -97,7 +98,7 @@ public final class RegisterDriver implements HeadPort, EarlierWay.Maker {
         turns = onAnswer;
     }
 
-    /** Time passed, and the register is still needed. */
+    /** Called on each tick while the register is still needed. */
     public void tick(long now) {
         nowMs = now;
         if (ticks++ % UPKEEP_TICKS == 0) {
@@ -105,12 +106,12 @@ public final class RegisterDriver implements HeadPort, EarlierWay.Maker {
         }
     }
 
-    /** Nodes came or left. */
+    /** Called when the membership changes. */
     public void onMembers(long now) {
         started(upkeep).onMembers(now);
     }
 
-    /** Without CP the register cannot answer. */
+    /** The register cannot respond without the CP subsystem. */
     private String obstacle() {
         return started(upkeep).obstacle();
     }

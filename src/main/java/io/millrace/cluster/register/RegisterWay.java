@@ -20,9 +20,10 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
- * Orders commits by the head register, as all nodes did before journals elected: pure, driven by answers of the register, messages and
- * ticks. {@link HeadFollower} goes by the register, {@link TermStart} starts a term where the register knows too little, {@link Rounds}
- * brings commits onto a majority, and {@link Agenda} knows which of this is under way. Owned by the owner of the node.
+ * The legacy protocol, which orders commits through the head register instead of an elected leader. It is a state
+ * machine driven by register responses, messages and ticks, and does no I/O itself. {@link HeadFollower} follows the
+ * register, {@link TermStart} starts a term if the register is stale, {@link Rounds} replicates entries to a majority,
+ * and {@link Agenda} holds the current step. Owned by the owner of the node.
  */
 public final class RegisterWay implements EarlierWay {
     private final JournalKeeper keeper;
@@ -34,12 +35,12 @@ public final class RegisterWay implements EarlierWay {
     private final Changeover changeover;
 
     /**
-     * A node's way to the register.
+     * Creates the legacy protocol for one node.
      *
-     * @param founders which nodes with blank journals found a cluster
-     * @param allKnowElections whether all members could do without it
-     * @param settledMs how long all registered nodes have to be there until they do
-     * @param upkeep says what keeps the register from answering; empty when nothing does
+     * @param founders decides which nodes with empty logs may bootstrap a cluster
+     * @param allKnowElections whether all members support leader election
+     * @param settledMs how long all registered brokers must be present before switching to elections
+     * @param upkeep supplies the reason why the register is unavailable; empty if there is none
      */
     public RegisterWay(
             int nodeId,
@@ -134,7 +135,7 @@ public final class RegisterWay implements EarlierWay {
         return false;
     }
 
-    /** The register answered. */
+    /** Handles a response from the register. */
     public void onHead(HeadAnswer answer) throws IOException {
         changeover.onHead(!(answer instanceof HeadAnswer.Unknown), agenda.nowMs());
         follower.onAnswer(answer);

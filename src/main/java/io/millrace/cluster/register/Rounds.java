@@ -14,8 +14,8 @@ import io.millrace.cluster.register.Step.SwappingStart;
 import java.util.Optional;
 
 /**
- * How a commit that is in this node's journal gets onto a majority of journals, be it one that the register holds or one that starts
- * a term and goes into the register afterwards. Owned by the {@link RegisterWay}.
+ * Replicates an entry from the local log to a majority. The entry either is already in the register, or starts a term
+ * and is written to the register afterwards. Owned by the {@link RegisterWay}.
  */
 final class Rounds {
     private final int nodeId;
@@ -32,14 +32,14 @@ final class Rounds {
         this.agenda = agenda;
     }
 
-    /** Begins with a commit that the register holds. */
+    /** Starts replicating an entry that the register holds. */
     void replicate(Entry entry) {
         Round round = new Round(entry, nodeId);
         agenda.become(new Replicating(round));
         begin(round);
     }
 
-    /** Begins with a commit that starts a term. */
+    /** Starts replicating the first entry of a term. */
     void replicateStart(Optional<Stamp> observedHead, Entry start) {
         Round round = new Round(start, nodeId);
         agenda.become(new Starting(round, observedHead));
@@ -51,12 +51,12 @@ final class Rounds {
         count(round);
     }
 
-    /** Tells those again who have not answered. */
+    /** Resends the entry to the nodes that have not acknowledged it. */
     void repeat() {
         agenda.step().pending().ifPresent(round -> peers.tell(round::lacks, new Append(round.entry(), false)));
     }
 
-    /** Another journal took a commit. */
+    /** Handles an append response. */
     void onAppended(int from, Appended appended) {
         agenda.step().pending().ifPresent(round -> {
             round.onAppended(from, appended.last());
@@ -64,7 +64,7 @@ final class Rounds {
         });
     }
 
-    /** Ends a round whose commit was found to be effective in another way. */
+    /** Ends the round if its entry is known by other means to be committed. */
     void endIfEffective() {
         if (agenda.step() instanceof Replicating replicating
                 && keeper.effective().last().covers(replicating.round().entry().stamp())) {

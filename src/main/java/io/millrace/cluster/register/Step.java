@@ -6,40 +6,40 @@ import io.millrace.cluster.quorum.Round;
 import io.millrace.cluster.quorum.Stamp;
 import java.util.Optional;
 
-/** What a {@link RegisterWay} is doing; each step holds what it needs to go on. Owned by that node. */
+/** The current step of a {@link RegisterWay}. Each step holds the state it needs. Owned by that node. */
 sealed interface Step {
-    /** Nothing. */
+    /** No step is in progress. */
     record Idle() implements Step {}
 
-    /** Waits for what the register holds. */
+    /** Waits for a register read. */
     record Reading() implements Step {}
 
-    /** Waits for the history in front of the commit that the register holds. */
+    /** Waits for a snapshot of the log that precedes the register's entry. */
     record Fetching(Entry head) implements Step {}
 
     /** Waits for the compare-and-set of a proposal. */
     record Swapping(Entry entry) implements Step {}
 
-    /** Waits for a majority of journals to take a commit. */
+    /** Waits for a majority to append an entry. */
     record Replicating(Round round) implements Step {}
 
-    /** Waits for the word of a majority. */
+    /** Waits for a majority of votes. */
     record Campaigning(Campaign campaign, Optional<Stamp> observedHead) implements Step {}
 
-    /** Waits for the history that a term is to start behind. */
+    /** Waits for the snapshot on which a term will start. */
     record FetchingBase(Campaign campaign, Campaign.Won won, Optional<Stamp> observedHead) implements Step {}
 
     /**
-     * Waits for a majority of journals to take the start of a term.
+     * Waits for a majority to append the first entry of a term.
      *
-     * @param observedHead what the register held before
+     * @param observedHead the register's previous value
      */
     record Starting(Round round, Optional<Stamp> observedHead) implements Step {}
 
-    /** Waits for the compare-and-set of the start of a term. */
+    /** Waits for the compare-and-set of the first entry of a term. */
     record SwappingStart() implements Step {}
 
-    /** The commit that is on its way to a majority of journals in this step. */
+    /** Returns the entry that this step is replicating to a majority. */
     default Optional<Round> pending() {
         if (this instanceof Replicating replicating) {
             return Optional.of(replicating.round());
@@ -47,17 +47,20 @@ sealed interface Step {
         return this instanceof Starting starting ? Optional.of(starting.round()) : Optional.empty();
     }
 
-    /** What it waits for, as part of a sentence, where that says more than what was said when it began. */
+    /**
+     * Returns what the step is waiting for, as a sentence fragment, if that adds to the reason recorded when it
+     * started.
+     */
     default Optional<String> waitsFor() {
         return pending().map(Round::toString);
     }
 
-    /** Whether the step is part of the start of a term. */
+    /** Returns whether the step is part of starting a term. */
     default boolean startsTerm() {
         return this instanceof Campaigning || this instanceof FetchingBase || this instanceof Starting;
     }
 
-    /** Whether it comes to nothing because a journal gave its word for a term. */
+    /** Returns whether a vote in the given term supersedes this step. */
     default boolean isOutdoneBy(long term) {
         if (this instanceof Campaigning campaigning) {
             return campaigning.campaign().term() <= term;
@@ -65,7 +68,7 @@ sealed interface Step {
         return pending().filter(round -> round.entry().stamp().term() < term).isPresent();
     }
 
-    /** Whether the step waits for other nodes, whose answers may never come; the register always answers. */
+    /** Returns whether the step waits for other nodes, which may never respond. Register calls always complete. */
     default boolean dependsOnMessages() {
         return !(this instanceof Idle
                 || this instanceof Reading

@@ -20,12 +20,12 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
- * How a node starts a term where the register knows less than the journals: it gathers the word of a majority of them, gets the
- * history that goes furthest, and writes the first commit of the term behind it. Owned by the {@link RegisterWay}.
+ * Starts a new term when the register lags behind the metadata logs. The node collects a majority of votes, fetches the
+ * most up-to-date log, and appends the first entry of the term to it. Owned by the {@link RegisterWay}.
  *
  * <pre>
- *   Campaigning ──a majority promised──► FetchingBase ──history came──► Starting ──on a majority of journals──► (the register)
- *                        └──────────────base is here───────────────────────▲
+ *   Campaigning ──vote won──► FetchingBase ──snapshot received──► Starting ──on a majority──► (the register)
+ *                     └──────────────base is local───────────────────▲
  * </pre>
  */
 final class TermStart {
@@ -38,16 +38,16 @@ final class TermStart {
     private final Agenda agenda;
     private final Rounds rounds;
     private final RandomGenerator random;
-    /** Highest term that any journal gave its word for, as far as this node heard. */
+    /** The highest term that any node is known to have voted in. */
     private long heardTerm;
 
     private long notBeforeMs;
     private long sequence;
 
     /**
-     * The part of a node that starts terms.
+     * Creates the component that starts terms.
      *
-     * @param founders which nodes with blank journals found a cluster
+     * @param founders decides which nodes with empty logs may bootstrap a cluster
      */
     TermStart(
             int nodeId,
@@ -67,12 +67,12 @@ final class TermStart {
         this.sequence = random.nextLong();
     }
 
-    /** Highest term that this node knows a journal's word for; a register that is below is not to be believed. */
+    /** Returns the highest term that any node is known to have voted in. A register at a lower term is stale. */
     long highestKnown() {
         return Math.max(keeper.term(), heardTerm);
     }
 
-    /** A journal gave its word for a term: what is under way in a lower one comes to nothing. */
+    /** Records a vote in a term, and abandons any step in a lower term. */
     void onTerm(long term) {
         if (term <= heardTerm) {
             return;
@@ -83,7 +83,7 @@ final class TermStart {
         }
     }
 
-    /** Gives the step up; a start that others try as well is tried again after a pause. */
+    /** Abandons the step. A term start, which other nodes may be attempting too, is retried after a backoff. */
     void giveUp() {
         if (agenda.step().startsTerm()) {
             notBeforeMs = agenda.nowMs() + random.nextInt(PAUSE_MS);
@@ -92,8 +92,8 @@ final class TermStart {
     }
 
     /**
-     * The register was built anew, or a term was promised that it does not know. Starts a term if that falls to this node and
-     * enough others are heard, since whoever does not listen yet cannot give its word.
+     * Called when the register was rebuilt, or a node voted in a term that the register does not know. Starts a term if
+     * this node is responsible and has heard from enough others, since a node that is not listening yet cannot vote.
      */
     void startWhereDue(Optional<Stamp> observedHead) throws IOException {
         agenda.rest();
@@ -124,7 +124,7 @@ final class TermStart {
         count(campaign, observedHead);
     }
 
-    /** A journal gave its word. */
+    /** Handles a granted vote. */
     void onPromised(int from, Promised promised) throws IOException {
         if (agenda.step() instanceof Campaigning campaigning) {
             campaigning.campaign().onPromised(from, promised);
@@ -149,7 +149,7 @@ final class TermStart {
         }
     }
 
-    /** The history that holds what the term begins behind, perhaps, has come. */
+    /** Handles a snapshot that may be the base of the new term. */
     void onBase(FetchingBase fetching, History history) throws IOException {
         if (history.journal().last().equals(fetching.won().base())) {
             startBehind(fetching, history.journal(), history.recent());
@@ -159,7 +159,7 @@ final class TermStart {
     private void startBehind(FetchingBase begun, JournalState base, List<Stamp> recent) throws IOException {
         long term = begun.campaign().term();
         if (term < keeper.term()) {
-            giveUp(); // this node gave its word to somebody else meanwhile
+            giveUp(); // this node has since voted for another candidate
             return;
         }
         Stamp stamp = new Stamp(term, base.last().version() + 1, nodeId, sequence++);

@@ -1,10 +1,11 @@
 /**
- * How commits of the metadata were ordered before journals elected a leader, and all that only this needs: a register in Hazelcast's CP
- * subsystem holds the last commit, and a compare-and-set on it gives each version away once. A cluster that is older than elections goes
- * on in this way until all its nodes know them. May depend on cluster, cluster.quorum and cluster.journal.
+ * The legacy protocol that ordered metadata commits before the quorum had leader election, and the code that only it
+ * needs. A register in Hazelcast's CP subsystem holds the last entry, and a compare-and-set on it assigns each version
+ * once. A cluster that predates elections keeps using it until all its brokers support them. May depend on cluster,
+ * cluster.quorum and cluster.journal.
  *
- * <p>Version 0.2 deletes this package, and with it {@link io.millrace.cluster.quorum.EarlierWay}, {@code RegisterNeed} and the second kinds
- * in {@code QuorumCodec}: such a cluster is upgraded by way of version 0.1.
+ * <p>Version 0.2 removes this package, along with {@link io.millrace.cluster.quorum.EarlierWay}, {@code RegisterNeed}
+ * and the duplicate message kinds in {@code QuorumCodec}. Such a cluster must be upgraded through version 0.1.
  */
 @NullMarked
 package io.millrace.cluster.register;

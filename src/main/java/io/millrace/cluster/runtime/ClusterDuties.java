@@ -16,8 +16,8 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What a node of a cluster does for the metadata without being asked: it stands for controller, and while it is the
- * controller it fences, elects, finishes reassignments and gives leadership back. Owned by the controller's worker.
+ * The background metadata tasks of a cluster member. It runs for controller and, while it is the controller, fences
+ * brokers, elects leaders, completes reassignments and restores preferred leaders. Owned by the controller's worker.
  */
 public final class ClusterDuties {
     private final BrokerConfig startup;
@@ -34,12 +34,12 @@ public final class ClusterDuties {
         this.lastRebalanceNanos = clock.nowNanos();
     }
 
-    /** Has {@code listener} called, on any thread, when there may be something to do. */
+    /** Registers a listener that is called, on any thread, when there may be work to do. */
     void onOccasion(Runnable listener) {
         membership.onChange(listener);
     }
 
-    /** What is to be changed now; looked up in the whole state, so that nothing depends on having seen every event. */
+    /** Returns the changes that are due. They are derived from the full state, so missed events do no harm. */
     List<MetadataChange> decide(ClusterState state) {
         Map<Integer, UUID> members = membership.members();
         List<MetadataChange> elected = ControllerElection.decide(state, startup.nodeId(), members);
@@ -56,7 +56,7 @@ public final class ClusterDuties {
                 : changes;
     }
 
-    /** Lets through what all nodes follow. */
+    /** Admits the changes only if all brokers support them. */
     Outcome<List<MetadataChange>> admit(ClusterState state, List<MetadataChange> changes) {
         return LevelDecisions.admit(state, changes, membership.followed());
     }

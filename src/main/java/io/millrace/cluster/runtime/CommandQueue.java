@@ -6,7 +6,10 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Commands on their way to the controller's worker. Thread-safe because the queue is concurrent and its bound is atomic. */
+/**
+ * The bounded queue of commands for the controller's worker. Thread-safe because the queue is concurrent and its count
+ * is atomic.
+ */
 final class CommandQueue {
     static final int MAX_WAITING = 10_000;
     private static final int MAX_COMMANDS_PER_TURN = 256;
@@ -14,7 +17,7 @@ final class CommandQueue {
     private final AtomicInteger waiting = new AtomicInteger();
     private final Queue<PendingCommand<?>> queue = new ConcurrentLinkedQueue<>();
 
-    /** Queues a command unless too many wait. */
+    /** Enqueues a command unless the queue is full. */
     boolean offer(PendingCommand<?> command) {
         if (waiting.incrementAndGet() > MAX_WAITING) {
             waiting.decrementAndGet();
@@ -24,7 +27,7 @@ final class CommandQueue {
         return true;
     }
 
-    /** Takes the oldest commands, a turn's worth. */
+    /** Dequeues one batch of the oldest commands. */
     List<PendingCommand<?>> take() {
         List<PendingCommand<?>> batch = new ArrayList<>();
         while (batch.size() < MAX_COMMANDS_PER_TURN && queue.peek() != null) {

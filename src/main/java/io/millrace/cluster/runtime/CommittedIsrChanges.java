@@ -8,7 +8,7 @@ import io.millrace.common.Refusal;
 import io.millrace.common.Refusal.Reason;
 import io.vertx.core.Future;
 
-/** In-sync sets changed by commits to the metadata. Thread-safe because it has no state of its own. */
+/** Applies ISR changes by committing them to the metadata. Thread-safe because it has no state of its own. */
 public final class CommittedIsrChanges implements IsrChanges {
     private final MetadataCommands metadata;
 
@@ -21,7 +21,9 @@ public final class CommittedIsrChanges implements IsrChanges {
         return metadata.submit(state -> IsrDecisions.change(state, proposal)).compose(CommittedIsrChanges::outcome);
     }
 
-    /** A commit that failed may still turn up, so nobody knows; what was not tried is refused. */
+    /**
+     * A failed commit may still take effect, so its outcome is unknown. A change that was never attempted is rejected.
+     */
     private static Future<IsrOutcome> outcome(Outcome<IsrOutcome> outcome) {
         if (outcome instanceof Outcome.Done<IsrOutcome> done) {
             return Future.succeededFuture(done.value());

@@ -25,16 +25,16 @@ import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
 
 /**
- * This node's hand on the cluster's metadata, on its worker context: takes the commands that wait, decides them one behind
- * the other, commits all their changes at once, lets every listener act on the new image, and only then answers. So what
- * was answered as created can be used, and many small commands share one commit.
+ * The metadata event loop of this broker, running on a worker context. It dequeues pending commands, evaluates them
+ * sequentially, commits all their changes at once, lets every listener apply the new image, and only then responds. As
+ * a result, a resource reported as created is ready for use, and many small commands share one commit.
  *
- * <p>In a cluster every node decides its own commands; the store takes them in one order and refuses what was decided on an
- * older state, which is then decided again. Commits of other nodes are put into force in the same way. What nobody asks for
- * is decided by the one controller, see {@link ClusterDuties}.
+ * <p>In a cluster, every broker evaluates its own commands. The store orders the commits and rejects those based on a
+ * stale state, whose commands are then evaluated again. Commits from other brokers are applied in the same way.
+ * Background changes are made only by the elected controller; see {@link ClusterDuties}.
  *
- * <p>Commands come in on any thread through a bounded concurrent queue, and the current image is read on any thread: one
- * volatile reference to an immutable value. All other state is changed by the worker alone.
+ * <p>Commands arrive from any thread through a bounded concurrent queue. Any thread can read the current image, a
+ * volatile reference to an immutable value. Only the worker changes the remaining state.
  */
 public final class ControllerVerticle extends VerticleBase implements MetadataCommands, ClusterView {
     private static final Logger LOG = LoggerFactory.getLogger(ControllerVerticle.class);
@@ -50,12 +50,12 @@ public final class ControllerVerticle extends VerticleBase implements MetadataCo
     private boolean upkeepQueued;
     private volatile boolean stopped;
 
-    /** The controller of a standalone node over its open store, which whoever opened it closes afterwards. */
+    /** Creates the controller of a standalone broker. The caller remains responsible for closing the store. */
     public ControllerVerticle(ClusterStore store, List<ImageListener> listeners) {
         this(store.state().image().controllerId(), store, listeners, Optional.empty());
     }
 
-    /** The controller part of one node of a cluster, over its open store, which whoever opened it closes afterwards. */
+    /** Creates the controller component of a cluster member. The caller remains responsible for closing the store. */
     public ControllerVerticle(int nodeId, ClusterStore store, ClusterDuties duties) {
         this(nodeId, store, List.of(), Optional.of(duties));
     }
@@ -70,18 +70,18 @@ public final class ControllerVerticle extends VerticleBase implements MetadataCo
                 ClusterState.empty(store.state().image().controllerId()).image());
     }
 
-    /** Adds somebody to be told of every image, behind those added before; only until this is deployed. */
+    /** Adds a listener, which is notified of each image after those added earlier. Must be called before deployment. */
     public void tell(ImageListener listener) {
         publisher.add(listener);
     }
 
-    /** Rejects commands that exceed these limits; only until this is deployed. */
+    /** Rejects commands that exceed these limits. Must be called before deployment. */
     public void enforce(MetadataLimits enforced) {
         limits = Optional.of(enforced);
         tell(enforced);
     }
 
-    /** Completes when this node acts on the metadata it was left with: its partitions are open. */
+    /** Completes when the broker has applied its stored metadata and opened its partitions. */
     @Override
     public Future<?> start() {
         store.onChange(state -> onWorker(this::turn));
@@ -93,18 +93,20 @@ public final class ControllerVerticle extends VerticleBase implements MetadataCo
     }
 
     /**
-     * Refuses commands from now on, those that wait as well. To be called before the stop, which has to wait for its turn on the
-     * worker: without a majority, each commit that began before it would hold it up until its timeout. Any thread.
+     * Rejects all queued and future commands. Call this before stopping: the stop is queued on the worker, and without
+     * a quorum each commit ahead of it would delay it until the commit times out. Callable from any thread.
      */
     public void refuseCommands() {
         stopped = true;
     }
 
-    /** Completes when no image is acted on any more: whoever acts on one answers on this worker, which must be there. */
+    /**
+     * Completes when no image is being applied, because listeners complete on this worker and need it to be running.
+     */
     @Override
     public Future<?> stop() {
         stopped = true;
-        refuseAll(); // What waits for the image that is being put into force need not wait for its end.
+        refuseAll(); // Queued commands need not wait until the current image is applied.
         return publisher.settled().onComplete(quiet -> {
             refuseAll();
             waits.end();
@@ -145,9 +147,10 @@ public final class ControllerVerticle extends VerticleBase implements MetadataCo
     }
 
     /**
-     * Waits until this node acts on the metadata of this version or a later one. Any thread; completes on the caller's context.
+     * Waits until this broker has applied the given metadata version or a later one. Callable from any thread;
+     * completes on the caller's context.
      *
-     * @return false when that was not to be waited for: the node stops, or too many wait already
+     * @return false if the broker is shutting down or there are too many waiters
      */
     public Future<Boolean> actsOn(long version) {
         Promise<Boolean> acting = promiseOfCaller(vertx);
@@ -175,14 +178,14 @@ public final class ControllerVerticle extends VerticleBase implements MetadataCo
         return ((ContextInternal) vertx.getOrCreateContext()).promise();
     }
 
-    /** For those who call from outside, also when this has stopped already and its worker is gone. */
+    /** Runs work for external callers, which may call after this verticle has stopped and its worker is gone. */
     private void onWorker(Runnable work) {
         if (!stopped) {
             context.runOnContext(called -> work.run());
         }
     }
 
-    /** Queues a look at what nobody asks for, unless one is queued already. */
+    /** Schedules a run of the background tasks, unless one is already queued. */
     private void requestUpkeep() {
         if (duties.isPresent() && !upkeepQueued && !stopped) {
             upkeepQueued = true;
@@ -194,7 +197,10 @@ public final class ControllerVerticle extends VerticleBase implements MetadataCo
         }
     }
 
-    /** Puts into force what others committed, then takes what waits; not while an image is still being put into force. */
+    /**
+     * Applies commits from other brokers, then processes queued commands. Does nothing while an image is still being
+     * applied.
+     */
     private void turn() {
         if (stopped) {
             refuseAll();
@@ -222,7 +228,7 @@ public final class ControllerVerticle extends VerticleBase implements MetadataCo
         }
     }
 
-    /** Without a majority it is time that ran out, as with Kafka's controller, and no disk that clients would look at in vain. */
+    /** Reports a missing quorum as a timeout, as Kafka's controller does, rather than as a misleading storage error. */
     private static Refusal refusalOf(IOException failed) {
         return failed instanceof UndecidedCommit
                 ? new Refusal(Reason.TIMED_OUT, "No majority of the nodes answered in time. " + failed.getMessage())
@@ -257,8 +263,9 @@ public final class ControllerVerticle extends VerticleBase implements MetadataCo
     }
 
     /**
-     * Decides each command on what the ones before it leave behind; one that throws is out, the others go on. So is a second one that
-     * registers or removes a node: such changes are committed one by one.
+     * Evaluates each command against the state left by the previous ones. A command that throws is dropped from the
+     * batch without affecting the others. So is a second command that registers or unregisters a broker, because voter
+     * changes are committed one at a time.
      */
     private List<MetadataChange> decide(List<PendingCommand<?>> batch, ClusterState state) {
         List<MetadataChange> changes = new ArrayList<>();
@@ -295,7 +302,7 @@ public final class ControllerVerticle extends VerticleBase implements MetadataCo
         return changes;
     }
 
-    /** A standalone node follows itself. */
+    /** A standalone broker supports all of its own changes. */
     private Outcome<List<MetadataChange>> admit(ClusterState state, List<MetadataChange> changes) {
         return duties.map(upkeep -> upkeep.admit(state, changes)).orElseGet(() -> Outcome.done(changes));
     }

@@ -12,11 +12,11 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * The effective configs of groups in the latest image, converted to {@code T} when a group is looked up. An image costs the same
- * however many groups have configs. Thread-safe: it publishes through one volatile reference.
+ * The effective group configs in the latest image, converted to {@code T} on lookup. The cost of applying an image does
+ * not depend on how many groups have configs. Thread-safe: it publishes through one volatile reference.
  */
 public final class EffectiveGroupConfigs<T> implements ImageListener {
-    /** Distinct sets of overrides; groups with equal ones share an entry. */
+    /** Maximum number of distinct override sets. Groups with equal overrides share an entry. */
     private static final int MAX_CACHED = 1_000;
 
     private final BrokerConfig startup;

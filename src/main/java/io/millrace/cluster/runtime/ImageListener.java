@@ -3,13 +3,14 @@ package io.millrace.cluster.runtime;
 import io.millrace.cluster.ClusterImage;
 import io.vertx.core.Future;
 
-/** Something that follows the cluster's image, such as the hosting of partitions. */
+/** A component that applies metadata images, such as the one that hosts partitions. */
 public interface ImageListener {
     /**
      * Called in order, once per published image.
      *
-     * @return completes when this node acts on {@code current}: partitions opened, leaders ready to be produced to,
-     *     configs in force, removed partitions gone. The change that caused the image is answered only then.
+     * @return completes when this broker has applied {@code current}: partitions are open, leaders accept produce
+     *     requests, configs are active and removed partitions are gone. The command that caused the image gets its
+     *     response only then.
      */
     Future<Void> onImage(ClusterImage previous, ClusterImage current);
 }

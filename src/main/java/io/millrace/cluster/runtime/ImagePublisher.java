@@ -16,7 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Puts states into force on this node: lets every listener act on a new image, one after the other, and then shows it to
+ * Publishes metadata on this broker: lets each listener apply a new image in turn, then makes the image visible to
  * readers. Owned by the controller's worker, except that any thread may read the image.
  */
 final class ImagePublisher {
@@ -25,7 +25,9 @@ final class ImagePublisher {
     private final int nodeId;
     private final List<ImageListener> listeners;
     private final List<MetadataChange> cleared = new ArrayList<>();
-    /** Deleted topics that the last state knew; empty before the first, since the start looks after older ones. */
+    /**
+     * The deleted topics in the previous state. Empty before the first state, since startup handles older deletions.
+     */
     private Optional<Set<TopicId>> deletedBefore = Optional.empty();
 
     private Future<Void> underWay = Future.succeededFuture();
@@ -49,28 +51,29 @@ final class ImagePublisher {
         return !underWay.isComplete();
     }
 
-    /** Completes when every listener is through with the last image published; listeners that failed count as through. */
+    /** Completes when every listener has applied, or failed to apply, the last published image. */
     Future<Void> settled() {
         return underWay;
     }
 
-    /** What the cluster has to learn from what was published: that this node holds deleted topics no more. */
+    /** Returns the changes still to be committed to record that this broker has removed deleted topics. */
     List<MetadataChange> cleared() {
         return List.copyOf(cleared);
     }
 
-    /** Notes that the cluster has learned this. */
+    /** Records that these changes have been committed. */
     void told(List<MetadataChange> committed) {
         cleared.removeAll(committed);
     }
 
-    /** Completes, on the worker, once this node acts on the state; a listener that failed is in the log. */
+    /** Completes on the worker once this broker has applied the state. Listener failures are logged. */
     Future<Void> publish(ContextInternal worker, ClusterState state) {
         ClusterImage previous = image;
         Future<Void> told = Future.succeededFuture();
         for (ImageListener listener : listeners) {
             told = told.transform(before -> {
-                Future<Void> own = listener.onImage(previous, state.image()); // Also when one before it has failed.
+                Future<Void> own =
+                        listener.onImage(previous, state.image()); // Runs even if an earlier listener failed.
                 return before.failed() ? own.transform(done -> Future.failedFuture(before.cause())) : own;
             });
         }
@@ -95,7 +98,7 @@ final class ImagePublisher {
         return underWay;
     }
 
-    /** Also of a topic that came and went between two images, and so never was here. */
+    /** Includes topics that were created and deleted between two images, and so never existed on this broker. */
     private void noteCleared(ClusterState state) {
         state.deletedTopics().forEach((id, holders) -> {
             boolean heldHere = holders.isEmpty() || holders.contains(nodeId);

@@ -5,15 +5,16 @@ import io.millrace.cluster.controller.IsrProposal;
 import io.vertx.core.Future;
 
 /**
- * Port through which leaders change their in-sync sets.
+ * Port through which partition leaders change their ISR.
  *
  * <ol>
- *   <li>Callable from any context; the future completes on the caller's.
- *   <li>Accepted means durable: on a majority of the journals, and never taken back.
- *   <li>A failed future means that nobody knows: the change may be in place, or turn up later. The leader counts with the
- *       larger set and proposes the same again; an implementation answers the repetition with Accepted or Stale.
- *   <li>It completes within a bounded time, also when no majority can be reached. A partition has at most one proposal under
- *       way.
+ * <li>Callable from any context; the future completes on the caller's.
+ * <li>An accepted change is durable on a majority of the voters and is never rolled back.
+ * <li>A failed future means that the outcome is unknown: the change may have been committed, or may be later. The
+ *     leader must assume the larger ISR and retry the same proposal; an implementation responds to the retry with
+ *     Accepted or Stale.
+ * <li>The future completes within a bounded time, even without a quorum. A partition has at most one proposal in
+ *     flight.
  * </ol>
  */
 public interface IsrChanges {

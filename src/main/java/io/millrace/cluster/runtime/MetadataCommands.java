@@ -5,19 +5,22 @@ import io.millrace.cluster.controller.Decision;
 import io.millrace.common.Outcome;
 import io.vertx.core.Future;
 
-/** Port to whoever decides about the cluster's metadata. Any thread; futures complete on the caller's context. */
+/**
+ * Port for submitting metadata commands to the controller. Callable from any thread; futures complete on the caller's
+ * context.
+ */
 public interface MetadataCommands {
-    /** Something to decide; may be decided again when somebody else committed in between. */
+    /** A command to evaluate. It may be evaluated again if another commit intervenes. */
     @FunctionalInterface
     interface Command<R> {
         Decision<R> decide(ClusterState state);
     }
 
     /**
-     * Decides a command and commits its changes.
+     * Evaluates a command and commits its changes.
      *
-     * @return the reply, once the changes are durable and this node acts on them; refused when they could not be made
-     *     durable, when too much is waiting, or when the node stops
+     * @return the result, once the changes are durable and applied on this broker; an error if they could not be made
+     *     durable, the queue is full, or the broker is shutting down
      */
     <R> Future<Outcome<R>> submit(Command<R> command);
 }

@@ -12,8 +12,8 @@ import java.util.function.Function;
 import java.util.function.ToLongBiFunction;
 
 /**
- * Estimates the heap that ACLs, roles, users, quotas, delegation tokens, dynamic configs and mirror links take in an image. It compares
- * two images, so that the cost follows what changed. Stateless.
+ * Estimates the heap that ACLs, roles, users, quotas, delegation tokens, dynamic configs and mirror links use in an
+ * image. It compares two images, so its cost is proportional to the change. Stateless.
  */
 final class MetadataFootprint {
     /** An entry of a {@link PersistentMap}, with its key and value objects but without their strings. */
@@ -24,7 +24,10 @@ final class MetadataFootprint {
     private static final int CREDENTIAL_BYTES = 280;
     private static final int QUOTA_BYTES = 120;
 
-    /** Configs up to these sizes are part of the cost of a topic or a broker, and can be set whatever else the metadata holds. */
+    /**
+     * Configs up to these sizes count toward the fixed cost of a topic or broker, and can be set regardless of the
+     * metadata size.
+     */
     private static final int FREE_TOPIC_CONFIG_BYTES = 2 << 10;
 
     private static final int FREE_BROKER_CONFIG_BYTES = 256 << 10;

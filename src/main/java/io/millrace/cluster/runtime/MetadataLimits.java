@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The limits on what a command may add to the metadata: the length of a string, and the heap of {@link MetadataFootprint}. Every
- * command passes here, whichever API it came from. Thread-safe.
+ * Limits what a command may add to the metadata: the length of each string, and the heap usage estimated by {@link
+ * MetadataFootprint}. Every command is checked, whichever API it came from. Thread-safe.
  */
 public final class MetadataLimits implements ImageListener {
     private final HeapAccount account;
@@ -29,11 +29,12 @@ public final class MetadataLimits implements ImageListener {
     }
 
     /**
-     * Why a command is rejected; empty if it is within the limits. A command that adds nothing is never rejected for heap.
+     * Returns the reason to reject a command; empty if it is within the limits. A command that adds nothing is never
+     * rejected for heap usage.
      *
-     * @param published the image that the account reflects
-     * @param before the image that earlier commands of the same batch left
-     * @param after the image with the command's changes
+     * @param published the image that the memory accounting reflects
+     * @param before the image after the earlier commands of the same batch
+     * @param after the image with this command's changes
      */
     Optional<Refusal> check(
             List<MetadataChange> changes, ClusterImage published, ClusterImage before, ClusterImage after) {
@@ -53,7 +54,10 @@ public final class MetadataLimits implements ImageListener {
         return Optional.of(new Refusal(Reason.POLICY_VIOLATION, account.reject("add to the cluster metadata")));
     }
 
-    /** The Kafka protocol limits these itself, but HTTP does not. Altered configs are checked where they are decided. */
+    /**
+     * The Kafka protocol limits these strings itself, but HTTP does not. Config changes are checked when they are
+     * evaluated.
+     */
     private static Stream<String> clientStrings(MetadataChange change) {
         if (change instanceof MetadataChange.TopicCreated created) {
             return created.topic().overrides().values().stream();

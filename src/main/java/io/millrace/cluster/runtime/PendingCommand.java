@@ -10,7 +10,7 @@ import io.vertx.core.Promise;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A command on its way through a turn of the controller. Owned by the controller's worker. */
+/** A command that the controller is processing as part of a batch. Owned by the controller's worker. */
 final class PendingCommand<R> {
     private final Command<R> command;
     private final Promise<Outcome<R>> promise;
@@ -21,14 +21,14 @@ final class PendingCommand<R> {
         this.promise = promise;
     }
 
-    /** Decides, keeps the reply for later, and returns the changes. */
+    /** Evaluates the command, stores its result, and returns its changes. */
     List<MetadataChange> decide(ClusterState state) {
         Decision<R> decision = command.decide(state);
         reply = Outcome.done(decision.reply());
         return decision.changes();
     }
 
-    /** Hands out the reply of the last decision. */
+    /** Completes the command with the result of its last evaluation. */
     void reply() {
         if (reply != null) {
             promise.tryComplete(reply);

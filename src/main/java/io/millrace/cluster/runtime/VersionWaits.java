@@ -5,8 +5,8 @@ import java.util.Comparator;
 import java.util.PriorityQueue;
 
 /**
- * Those who wait until this node acts on a version of the metadata. Owned by the controller's worker. Invariant: at most {@link
- * #MAX_WAITING} wait, each for a version that is to come.
+ * Callers waiting for this broker to apply a metadata version. Owned by the controller's worker. Invariant: there are
+ * at most {@link #MAX_WAITING} waiters, each for a future version.
  */
 final class VersionWaits {
     static final int MAX_WAITING = 10_000;
@@ -15,7 +15,9 @@ final class VersionWaits {
 
     private record Wait(long version, Promise<Boolean> acting) {}
 
-    /** Completes {@code acting} with true at {@link #reached}; with false at once where too many wait. */
+    /**
+     * Completes {@code acting} with true in {@link #reached}, or immediately with false if there are too many waiters.
+     */
     void add(long version, Promise<Boolean> acting) {
         if (waits.size() == MAX_WAITING) {
             acting.complete(false);
@@ -24,7 +26,7 @@ final class VersionWaits {
         }
     }
 
-    /** This node acts on this version. */
+    /** Called when this broker has applied the version. */
     void reached(long version) {
         for (Wait first = waits.peek(); first != null && first.version() <= version; first = waits.peek()) {
             waits.remove();
@@ -32,7 +34,7 @@ final class VersionWaits {
         }
     }
 
-    /** This node will act on no other version: whoever waits is told false. */
+    /** Completes all waiters with false, because no further version will be applied. */
     void end() {
         waits.forEach(wait -> wait.acting().complete(false));
         waits.clear();

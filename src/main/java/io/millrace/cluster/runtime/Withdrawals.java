@@ -5,17 +5,17 @@ import io.millrace.common.TopicId;
 import io.vertx.core.Future;
 import java.util.Set;
 
-/** Port through which a replica that cannot do its work leaves the in-sync set, and with it the leadership. Any thread. */
+/** Port through which a failing replica leaves the ISR, and thereby gives up leadership. Callable from any thread. */
 @FunctionalInterface
 public interface Withdrawals {
     /**
-     * Takes this node out, unless nobody else is in the set.
+     * Removes this broker from the partition's ISR, unless it is the only member.
      *
-     * @return completes within a bounded time; whether it had an effect is seen in the metadata
+     * @return completes within a bounded time; the metadata shows whether the removal took effect
      */
     Future<?> withdraw(TopicId topicId, int partition);
 
-    /** The same for several partitions, where it can be at once. */
+    /** Leaves the ISRs of several partitions, at once if possible. */
     default Future<?> withdrawAll(Set<TierKey> partitions) {
         return Future.join(partitions.stream()
                 .map(key -> withdraw(key.topicId(), key.partition()))
