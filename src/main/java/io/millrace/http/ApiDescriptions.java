@@ -7,6 +7,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * What people read about operations and their parameters in the OpenAPI document: a resource of the jar, so that all sentences
@@ -17,20 +18,24 @@ final class ApiDescriptions {
 
     private final JsonObject operations;
     private final JsonObject parameters;
+    private final JsonObject fields;
+    private final JsonObject operationFields;
 
     private ApiDescriptions(JsonObject descriptions) {
         this.operations = descriptions.getJsonObject("operations");
         this.parameters = descriptions.getJsonObject("parameters");
+        this.fields = descriptions.getJsonObject("fields");
+        this.operationFields = descriptions.getJsonObject("operationFields");
     }
 
     static ApiDescriptions read() {
         try (InputStream in = ApiDescriptions.class.getClassLoader().getResourceAsStream(RESOURCE)) {
             if (in == null) {
-                throw new IllegalStateException("The jar has no " + RESOURCE);
+                throw new IllegalStateException("The jar does not contain " + RESOURCE);
             }
             return new ApiDescriptions(Buffer.buffer(in.readAllBytes()).toJsonObject());
         } catch (IOException e) {
-            throw new UncheckedIOException("The jar's " + RESOURCE + " cannot be read", e);
+            throw new UncheckedIOException("Failed to read " + RESOURCE + " from the jar", e);
         }
     }
 
@@ -43,9 +48,21 @@ final class ApiDescriptions {
                 if (operations.containsKey(name)) {
                     operation.put("summary", operations.getString(name));
                 }
+                if (operationFields.containsKey(name)) {
+                    operation.put("description", fieldList(name));
+                }
                 operation.getJsonArray("parameters").forEach(each -> describe(name, (JsonObject) each));
             }
         }
+    }
+
+    /** A Markdown list that explains the JSON fields whose names are not standard Kafka terms. */
+    private String fieldList(String operation) {
+        return operationFields.getJsonArray(operation).stream()
+                .map(String::valueOf)
+                .map(name ->
+                        "- `" + name + "`: " + fields.getString(operation + " " + name, fields.getString(name)) + ".")
+                .collect(Collectors.joining("\n", "Selected fields:\n\n", ""));
     }
 
     private void describe(String operation, JsonObject parameter) {

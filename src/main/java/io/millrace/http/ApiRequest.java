@@ -63,7 +63,7 @@ public record ApiRequest(
     static String parameter(Map<String, String> path, String name) {
         String value = path.get(name);
         if (value == null) {
-            throw new IllegalArgumentException("the path of the route has no {" + name + "}, but " + path.keySet());
+            throw new IllegalArgumentException("the route has no path parameter {" + name + "}, only " + path.keySet());
         }
         return value;
     }

@@ -26,7 +26,7 @@ public final class BodyCharset {
         } catch (IllegalCharsetNameException | UnsupportedCharsetException unknown) {
             throw new RequestRefused(
                     ProblemCode.UNSUPPORTED_MEDIA_TYPE,
-                    "The charset '" + found.group(1) + "' in the Content-Type is not known. Send the body in UTF-8.");
+                    "Unsupported charset '" + found.group(1) + "' in the Content-Type header. Send the body in UTF-8.");
         }
     }
 }

@@ -80,7 +80,7 @@ public final class HttpMemory {
     public static Problem unreadResponses() {
         return new Problem(
                 ProblemCode.OUT_OF_MEMORY,
-                "Responses that clients have not read yet hold a third of http.max.buffered.bytes. Try again shortly.");
+                "Responses that clients have not read yet use a third of http.max.buffered.bytes. Retry shortly.");
     }
 
     public void giveBackOutput(long bytes) {
@@ -122,7 +122,8 @@ public final class HttpMemory {
     public void requireTaken(long bytes) {
         if (!take(bytes)) {
             throw new RequestRefused(
-                    ProblemCode.OUT_OF_MEMORY, "Requests hold http.max.buffered.bytes together. Try again shortly.");
+                    ProblemCode.OUT_OF_MEMORY,
+                    "In-flight requests have reached the http.max.buffered.bytes limit. Retry shortly.");
         }
     }
 

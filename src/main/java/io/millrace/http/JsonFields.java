@@ -32,19 +32,19 @@ public final class JsonFields {
     /** The object that a body consists of; an empty body is an object without fields. */
     public static JsonFields read(Buffer body) {
         if (body.length() == 0) {
-            return new JsonFields(new JsonObject(), "the body");
+            return new JsonFields(new JsonObject(), "the request body");
         }
         Object value;
         try {
             value = Json.decodeValue(body);
         } catch (DecodeException malformed) {
             throw new RequestRefused(
-                    ProblemCode.BAD_JSON, "The body is not JSON: " + JsonComplaint.of(malformed) + ".");
+                    ProblemCode.BAD_JSON, "The request body is not valid JSON: " + JsonComplaint.of(malformed) + ".");
         }
         if (value instanceof JsonObject object) {
-            return new JsonFields(object, "the body");
+            return new JsonFields(object, "the request body");
         }
-        throw new RequestRefused(ProblemCode.BAD_JSON, "The body must be a JSON object.");
+        throw new RequestRefused(ProblemCode.BAD_JSON, "The request body must be a JSON object.");
     }
 
     /** The whole object, to be read by somebody else. */
@@ -79,7 +79,7 @@ public final class JsonFields {
         if (value == null) {
             return Optional.empty();
         }
-        String expected = "a whole number between " + least + " and " + most;
+        String expected = "an integer between " + least + " and " + most;
         long number;
         if (value instanceof Integer || value instanceof Long) {
             number = ((Number) value).longValue();
@@ -134,7 +134,7 @@ public final class JsonFields {
         List<Integer> numbers = new ArrayList<>();
         for (Object element : array(name)) {
             if (!(element instanceof Integer number)) {
-                throw wrong(name, "an array of whole numbers");
+                throw wrong(name, "an array of integers");
             }
             numbers.add(number);
         }
@@ -146,7 +146,7 @@ public final class JsonFields {
         List<Long> numbers = new ArrayList<>();
         for (Object element : array(name)) {
             if (!(element instanceof Integer || element instanceof Long)) {
-                throw wrong(name, "an array of whole numbers");
+                throw wrong(name, "an array of integers");
             }
             numbers.add(((Number) element).longValue());
         }
@@ -172,7 +172,7 @@ public final class JsonFields {
             return Map.of();
         }
         if (!(value instanceof JsonObject settings)) {
-            throw wrong(name, "an object of strings");
+            throw wrong(name, "an object with string values");
         }
         Map<String, Optional<String>> texts = new LinkedHashMap<>();
         for (String key : settings.fieldNames()) {
@@ -191,7 +191,7 @@ public final class JsonFields {
             if (!read.contains(name)) {
                 throw new RequestRefused(
                         ProblemCode.UNKNOWN_FIELD,
-                        "There is no field '" + name + "' in " + where + ". There are: "
+                        "Unknown field '" + name + "' in " + where + ". Valid fields: "
                                 + String.join(", ", new TreeSet<>(read)) + ".");
             }
         }
@@ -222,8 +222,8 @@ public final class JsonFields {
                 .collect(Collectors.joining(", "));
         return new RequestRefused(
                 ProblemCode.UNPROCESSABLE,
-                "The field '" + name + "' is missing in " + where
-                        + (others.isEmpty() ? "." : ", which has " + others + "."));
+                "The field '" + name + "' is missing from " + where
+                        + (others.isEmpty() ? "." : ", which contains " + others + "."));
     }
 
     private RequestRefused wrong(String name, String expected) {

@@ -95,7 +95,7 @@ public final class OpenApi {
             parameters.add(parameter(matcher.group(1), "path").put("required", true));
         }
         JsonObject problem = new JsonObject()
-                .put("description", "What went wrong, with an error_code")
+                .put("description", "Error response with an error_code")
                 .put(
                         "content",
                         new JsonObject()
@@ -111,7 +111,7 @@ public final class OpenApi {
                 .put(
                         "responses",
                         new JsonObject()
-                                .put("2XX", new JsonObject().put("description", "Done"))
+                                .put("2XX", new JsonObject().put("description", "Success"))
                                 .put("default", problem));
     }
 

@@ -38,7 +38,7 @@ public final class PollClock {
     public Future<Void> pause() {
         return vertx.timer(Math.max(1, Math.min(leftMs(), PAUSE_MS)), TimeUnit.MILLISECONDS)
                 .<Void>mapEmpty()
-                .recover(ended -> Future.failedFuture(
-                        new RequestRefused(ProblemCode.NOT_READY, "The node stops: read from another one.")));
+                .recover(ended -> Future.failedFuture(new RequestRefused(
+                        ProblemCode.NOT_READY, "The broker is shutting down. Read from another broker.")));
     }
 }

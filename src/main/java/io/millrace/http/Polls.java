@@ -68,7 +68,7 @@ public final class Polls {
     public <T> Future<T> poll(String exchange, PollClock clock, Supplier<Future<T>> read, Function<T, Runnable> undo) {
         if (isPolling() && !latest.undelivered) {
             throw new RequestRefused(
-                    ProblemCode.ILLEGAL_STATE, "Consumer '" + consumer + "' is being read by another request already.");
+                    ProblemCode.ILLEGAL_STATE, "Another request is already polling consumer '" + consumer + "'.");
         }
         Poll own = new Poll(exchange, clock::end);
         former = latest;

@@ -44,15 +44,16 @@ public record Right(Operation operation, ResourceKind kind, String name, boolean
             return Optional.empty();
         }
         if (operation == Operation.DESCRIBE && kind == ResourceKind.TOPIC) {
-            return Optional.of(new Problem(ProblemCode.TOPIC_NOT_FOUND, "There is no topic '" + name + "'."));
+            return Optional.of(new Problem(ProblemCode.TOPIC_NOT_FOUND, "Topic '" + name + "' does not exist."));
         }
         if (operation == Operation.DESCRIBE && kind == ResourceKind.GROUP) {
-            return Optional.of(new Problem(ProblemCode.GROUP_NOT_FOUND, "There is no group '" + name + "'."));
+            return Optional.of(new Problem(ProblemCode.GROUP_NOT_FOUND, "Group '" + name + "' does not exist."));
         }
         return Optional.of(new Problem(
                 ProblemCode.NOT_ALLOWED,
-                principal + " may not " + operation + " " + new ResourcePattern(kind, name, false)
-                        + ". Who may change rules can allow it with: millrace acl grant " + command(principal)));
+                principal + " is not authorized to " + operation + " " + new ResourcePattern(kind, name, false)
+                        + ". An administrator can grant the permission with: millrace acl grant "
+                        + command(principal)));
     }
 
     /** What is to be typed behind {@code millrace acl grant}. */

@@ -82,7 +82,7 @@ public final class Rights {
                 throw new RequestRefused(
                         ProblemCode.NOT_ALLOWED,
                         caller.principal()
-                                + " may not READ a topic that somebody else has subscribed this consumer to.");
+                                + " is not authorized to READ a topic to which another user subscribed this consumer.");
             }
             refuseWithout(Right.onTopic(Operation.READ, topic));
         }

@@ -87,7 +87,9 @@ public final class RouteTable {
                 endpoint.rights();
             } catch (IllegalArgumentException unfit) {
                 throw new IllegalArgumentException(
-                        endpoint.method() + " " + endpoint.path() + " needs a right that it cannot name", unfit);
+                        endpoint.method() + " " + endpoint.path()
+                                + " requires a permission on a resource that the route does not identify",
+                        unfit);
             }
         }
 

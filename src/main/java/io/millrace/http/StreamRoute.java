@@ -39,7 +39,7 @@ public record StreamRoute(
 
     /** What who sent a request may see and do. */
     public static Rights rights(RoutingContext context) {
-        return Objects.requireNonNull(context.get(RIGHTS), "the request came by another way than ApiDispatch");
+        return Objects.requireNonNull(context.get(RIGHTS), "the request was not routed through ApiDispatch");
     }
 
     /** Whether this is a page or a file for people; it is no part of what is described to programs. */

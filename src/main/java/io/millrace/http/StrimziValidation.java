@@ -30,7 +30,7 @@ public final class StrimziValidation {
         if (!complaints.isEmpty()) {
             throw new RequestRefused(new Problem(
                     ProblemCode.BAD_REQUEST,
-                    "The request is not as /openapi.json describes it: " + String.join("; ", complaints) + ".",
+                    "The request does not match the schema in /openapi.json: " + String.join("; ", complaints) + ".",
                     complaints));
         }
     }

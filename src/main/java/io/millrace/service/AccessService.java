@@ -83,8 +83,8 @@ public final class AccessService {
         return members.size() > Roles.MAX_MEMBERS
                 ? Optional.of(new Refusal(
                         Refusal.Reason.INVALID_REQUEST,
-                        "A role has at most " + Roles.MAX_MEMBERS + " members, and " + role + " would have "
-                                + members.size() + ". Give it to a group."))
+                        "A role can have at most " + Roles.MAX_MEMBERS + " members, but " + role + " would have "
+                                + members.size() + ". Assign the role to a group instead."))
                 : Optional.empty();
     }
 

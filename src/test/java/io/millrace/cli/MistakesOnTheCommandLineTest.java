@@ -120,7 +120,7 @@ class MistakesOnTheCommandLineTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             group history nope          | Group nope does not exist. Run 'millrace group list'
-            dead-letter show orders     | There is no topic 'orders'. GET /topics lists them.
+            dead-letter show orders     | Topic 'orders' does not exist.
             topic list                  | Kafka port. Use --bootstrap-server host:port.
             """)
     void saysTheSameOverHttp(String words, String sentence) {

@@ -75,7 +75,7 @@ class MistakesIT {
             messages/mistaken-orders?at=nowhere        | 10 matches
             messages/mistaken-orders?filter=value+%3E  | filter
             dead-letters/mistaken-letters?filter=%28%28 | filter
-            dead-letters/mistaken-orders               | is not for dead letters
+            dead-letters/mistaken-orders               | is not a DLQ topic
             partitions?state=nonsense                  | mistaken-orders
             subjects/mistaken-value?version=99         | version
             """)

@@ -62,7 +62,8 @@ class RestrictedUserIT {
             "/console/alerts");
 
     /** A missing right, or that there is nothing: what may not be seen is not there. */
-    private static final Pattern SAYS_WHY = Pattern.compile("User:ann may not [A-Z_]+ |It does not exist|” not found");
+    private static final Pattern SAYS_WHY =
+            Pattern.compile("User:ann is not authorized to [A-Z_]+ |It does not exist|' does not exist|” not found");
 
     private static FatJarNode node = new FatJarNode(Path.of(""), Map.of());
 

@@ -46,7 +46,7 @@ class WorstDayIT {
                     .containsPattern("for \\d[\\d.]* (s|min)");
             assertThat(browser.all(".all-well")).isEmpty();
             assertThat(browser.await(".findings li", "strict-0").getText())
-                    .contains("cannot be written with acks=all", "Recover broker 3");
+                    .contains("cannot accept acks=all writes", "Recover broker 3");
             assertThat(new HttpProbe(cluster.node(1).http())
                             .get("/admin/brokers/3/history")
                             .json()
@@ -74,7 +74,7 @@ class WorstDayIT {
             browser.click("input[aria-label='Select copied-0']");
             browser.click("input[aria-label='Select copied-1']");
             browser.press("Reassign");
-            browser.await("dialog .plan", "3 copies need as many brokers");
+            browser.await("dialog .plan", "Replication factor 3 is larger");
             assertThat(browser.await("dialog button.primary").isEnabled()).isFalse();
             browser.type("dialog [name=replicas]", "2");
             browser.await("dialog .plan .badge.bad", "2 replicas instead of 3");
@@ -82,7 +82,7 @@ class WorstDayIT {
 
             browser.open("/console/partitions/only-there/0");
             browser.press("Reassign");
-            browser.await("dialog .plan", "nobody can copy it");
+            browser.await("dialog .plan", "offline and cannot be reassigned");
             assertThat(browser.await("dialog .plan").getText()).doesNotContain("Clients switch over");
             browser.press("Cancel");
             browser.press("Recreate without its records");

@@ -34,30 +34,30 @@ class DialectTest {
 
     @Test
     void saysWhatTheClientsOfEachProxyLookFor() {
-        Problem problem = new Problem(ProblemCode.CONSUMER_NOT_FOUND, "There is no consumer 'c'.");
+        Problem problem = new Problem(ProblemCode.CONSUMER_NOT_FOUND, "Consumer 'c' does not exist.");
 
         assertThat(said(problem, Dialect.PROBLEM))
                 .isEqualTo(new JsonObject()
                         .put("type", "about:blank")
                         .put("title", "Consumer instance not found")
                         .put("status", 404)
-                        .put("detail", "There is no consumer 'c'.")
+                        .put("detail", "Consumer 'c' does not exist.")
                         .put("error_code", 40403)
-                        .put("message", "There is no consumer 'c'."));
+                        .put("message", "Consumer 'c' does not exist."));
         assertThat(said(problem, Dialect.CONFLUENT))
                 .isEqualTo(new JsonObject()
                         .put("error_code", 40403)
-                        .put("message", "Consumer instance not found. There is no consumer 'c'."));
+                        .put("message", "Consumer instance not found. Consumer 'c' does not exist."));
         assertThat(said(problem, Dialect.STRIMZI))
                 .isEqualTo(new JsonObject()
                         .put("error_code", 404)
                         .put("message", "The specified consumer instance was not found.")
-                        .put("detail", "There is no consumer 'c'."));
+                        .put("detail", "Consumer 'c' does not exist."));
     }
 
     @Test
     void hasTheStatusForACodeWhereAProxyHasNoneOfItsOwn() {
-        Problem problem = new Problem(ProblemCode.BAD_BASE64, "The value is not base64.");
+        Problem problem = new Problem(ProblemCode.BAD_BASE64, "The value is not valid base64.");
 
         assertThat(problem.codeIn(Dialect.PROBLEM)).isEqualTo(42206);
         assertThat(problem.codeIn(Dialect.CONFLUENT)).isEqualTo(422);
@@ -66,7 +66,7 @@ class DialectTest {
 
     @Test
     void listsWhatTheValidationOfStrimziFinds() {
-        Problem problem = new Problem(ProblemCode.UNKNOWN_FIELD, "There is no field 'a'.", List.of("Property \"a\""));
+        Problem problem = new Problem(ProblemCode.UNKNOWN_FIELD, "Unknown field 'a'.", List.of("Property \"a\""));
 
         JsonObject said = said(problem, Dialect.STRIMZI);
 

@@ -39,7 +39,7 @@ class JsonComplaintTest {
             })
     void saysWhereItIsAndNothingOfTheParser(String json) {
         assertThat(complaint(json))
-                .matches("(?s)The body is not JSON: .*\\(line \\d, column \\d+\\)\\.")
+                .matches("(?s)The request body is not valid JSON: .*\\(line \\d, column \\d+\\)\\.")
                 .doesNotContainPattern("[`_]|Source|Feature|enable|JsonRead|Stream|null\\b(?!')|CTRL");
     }
 
@@ -47,7 +47,7 @@ class JsonComplaintTest {
     void saysWhatToWriteInsteadOfALineBreak() {
         assertThat(complaint("{\n\"a\":\"b\nc\"}"))
                 .isEqualTo(
-                        "The body is not JSON: A string contains an unescaped line break, tab or other control character (code 10)"
+                        "The request body is not valid JSON: A string contains an unescaped line break, tab or other control character (code 10)"
                                 + "; escape it as \\n, \\t or \\uXXXX (line 2, column 7).");
     }
 

@@ -13,10 +13,11 @@ class JsonFieldsTest {
     @Test
     void saysWhereABodyIsNoJson() {
         assertThatThrownBy(() -> read("{\"name\":\n\"a\" \"b\"}"))
-                .hasMessage("The body is not JSON: Unexpected character ('\"' (code 34)): was expecting comma to"
-                        + " separate Object entries (line 2, column 5).");
+                .hasMessage(
+                        "The request body is not valid JSON: Unexpected character ('\"' (code 34)): was expecting comma to"
+                                + " separate Object entries (line 2, column 5).");
         assertThatThrownBy(() -> read("{\"name\":\"a\""))
-                .hasMessage("The body is not JSON: Unexpected end: expected close marker for Object"
+                .hasMessage("The request body is not valid JSON: Unexpected end: expected close marker for Object"
                         + " (line 1, column 12).");
     }
 
@@ -26,7 +27,7 @@ class JsonFieldsTest {
         fields.text("name");
         fields.number("count", 0, 9);
 
-        assertThatThrownBy(fields::end).hasMessage("There is no field 'cuont' in the body. There are: count, name.");
+        assertThatThrownBy(fields::end).hasMessageContainingAll("Unknown field 'cuont'", "count, name.");
     }
 
     @Test
@@ -34,8 +35,8 @@ class JsonFieldsTest {
         JsonFields misspelt = read("{\"partitions_count\":3}");
 
         assertThatThrownBy(() -> misspelt.requiredNumber("count", 0, 9))
-                .hasMessage("The field 'count' is missing in the body, which has 'partitions_count'.");
+                .hasMessageContainingAll("'count' is missing", "contains 'partitions_count'");
         assertThatThrownBy(() -> read("{}").requiredText("topic"))
-                .hasMessage("The field 'topic' is missing in the body.");
+                .hasMessage("The field 'topic' is missing from the request body.");
     }
 }

@@ -39,7 +39,7 @@ class PollsTest {
 
         assertThatThrownBy(() -> poll("2", clock(), Future.succeededFuture("b")))
                 .isInstanceOf(RequestRefused.class)
-                .hasMessageContaining("'c' is being read");
+                .hasMessageContaining("already polling consumer 'c'");
         found.complete("a");
 
         assertThat(first.result()).isEqualTo("a");

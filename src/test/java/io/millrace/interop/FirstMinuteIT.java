@@ -113,7 +113,7 @@ class FirstMinuteIT {
         try (BrowserSession browser = new BrowserSession("https://" + address, home.resolve("browser"))) {
             browser.open("/console/topics?q=ord");
             logIn(browser, "wrong");
-            browser.await(".problem", "The name or the password is wrong.");
+            browser.await(".problem", "Invalid username or password");
             assertThat(browser.obstacles()).isEmpty();
             browser.screenshot("login");
             logIn(browser, password);

@@ -198,10 +198,11 @@ class RolesIT {
                         .as(stream::story)
                         .isZero();
             }
-            assertThat(deleted.stdout()).contains("event: error", "Its login has ended");
-            assertThat(renewed.stdout()).contains("event: error", "the user has another password");
-            assertThat(refused.stdout()).contains("event: error", "User:refused may not READ topic orders");
-            assertThat(socket.awaitEnd()).contains("User:refused may not READ topic orders");
+            assertThat(deleted.stdout()).contains("event: error", "session has expired or ended");
+            assertThat(renewed.stdout()).contains("event: error", "password has changed");
+            assertThat(refused.stdout())
+                    .contains("event: error", "User:refused is not authorized to READ topic orders");
+            assertThat(socket.awaitEnd()).contains("User:refused is not authorized to READ topic orders");
         }
     }
 

@@ -335,9 +335,9 @@ class SecureClientsIT {
     void curlShowsAPasswordOrACertificate() throws Exception {
         assertThat(curl("-u", "ann:" + PASSWORD)).endsWith(" 200");
         assertThat(curl("--cert", path("ann.pem"))).endsWith(" 200");
-        assertThat(curl()).contains("Send the name and the password of a user").endsWith(" 401");
+        assertThat(curl()).contains("Authenticate with a username and password").endsWith(" 401");
         String wrong = curl("-u", "ann:wrong");
-        assertThat(wrong).contains("The name or the password is wrong.").endsWith(" 401");
+        assertThat(wrong).contains("Invalid username or password").endsWith(" 401");
         assertThat(curl("-u", "nobody:wrong")).isEqualTo(wrong);
     }
 

@@ -483,7 +483,7 @@ class TieringIT {
         assertThat(http.get("/topics/holed/partitions/0/records/" + sound).status())
                 .isEqualTo(200);
         assertThat(http.get("/topics/holed/search?order=oldest&value=499x").body())
-                .contains("\"reason\":\"end\"", "\"matches\":1", "passed them over");
+                .contains("\"reason\":\"end\"", "\"matches\":1", "skipped these records");
         String place = "{\"partitions\":[{\"topic\":\"holed\",\"partition\":0}]}";
         http.postKafka("/consumers/holed", "json", "{\"name\":\"one\",\"format\":\"binary\"}");
         http.postKafka("/consumers/holed/instances/one/assignments", "json", place);

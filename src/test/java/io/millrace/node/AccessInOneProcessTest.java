@@ -312,12 +312,12 @@ class AccessInOneProcessTest {
                     .all()
                     .get();
 
-            assertThat(lineWith(answer, "error_code")).contains("may not WRITE topic revoked");
+            assertThat(lineWith(answer, "error_code")).contains("not authorized to WRITE topic revoked");
             EventStream.Event last = search.next();
             while (!last.name().equals("done")) {
                 last = search.next();
             }
-            assertThat(last.fields().getString("message")).contains("may not READ topic revoked");
+            assertThat(last.fields().getString("message")).contains("not authorized to READ topic revoked");
         }
     }
 

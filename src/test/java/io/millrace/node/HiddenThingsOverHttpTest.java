@@ -222,7 +222,7 @@ class HiddenThingsOverHttpTest {
                 .doesNotContain(FIELD);
         String records = "{\"value_schema_id\":" + hiddenId + ",\"records\":[{\"value\":{}}]}";
         assertThat(http.postKafka("/topics/mine", "avro", records).body())
-                .contains("There is no schema of id " + hiddenId)
+                .contains("ID " + hiddenId + " was not found")
                 .doesNotContain(FIELD);
     }
 

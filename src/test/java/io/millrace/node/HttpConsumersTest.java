@@ -372,7 +372,7 @@ class HttpConsumersTest {
                 "GET", instance + "/records?timeout=0", "", "", "Accept", "application/vnd.kafka.binary.v2+json");
 
         assertThat(answer.status()).isEqualTo(406);
-        assertThat(answer.body()).contains("made with the format json");
+        assertThat(answer.body()).contains("created with format json");
         ok(http.delete(instance));
     }
 

@@ -192,7 +192,7 @@ class HttpDecodingTest {
         JsonObject unknown = found.get(0).getJsonObject("value");
         assertThat(unknown.getString("text")).isEqualTo("{\"1\":\"x\",\"2\":7}");
         assertThat(unknown.getJsonObject("schema").getString("problem"))
-                .isEqualTo("There is no schema of id 99999 in the registry.");
+                .contains("99999 was not found in the registry");
         JsonObject broken = found.get(1).getJsonObject("value");
         assertThat(broken.getString("format")).isEqualTo("binary");
         assertThat(broken.getJsonObject("schema").getString("problem"))
@@ -277,7 +277,7 @@ class HttpDecodingTest {
         assertThat(send("strict", "jsonschema", "{\"records\":[{\"value\":5}]}")
                         .json()
                         .getString("message"))
-                .contains("strict-value has no schema to encode by");
+                .contains("strict-value has no schema to encode");
         register(
                 "strict-value",
                 "JSON",

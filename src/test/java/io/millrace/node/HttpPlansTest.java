@@ -147,7 +147,7 @@ class HttpPlansTest {
         assertThat(far.json().getJsonArray("positions").getJsonObject(0).getLong("offset"))
                 .as("the first record is as far as it goes")
                 .isZero();
-        assertThat(nowhere.body()).contains("no position");
+        assertThat(nowhere.body()).contains("no committed offset");
     }
 
     @Test

@@ -109,11 +109,11 @@ class HttpProxyClientsTest {
                         .put(
                                 "message",
                                 "Partition 7 of topic fields with partition count 1 is not present in metadata after 10000 ms.")
-                        .put("detail", "fields has no partition 7, it has 1."));
+                        .put("detail", "Partition 7 of topic 'fields' does not exist. The partition count is 1."));
         assertThat(byConfluent.getJsonArray("offsets").getJsonObject(0))
                 .isEqualTo(new JsonObject("{\"partition\":0,\"offset\":1,\"error_code\":null,\"error\":null}"));
         assertThat(byConfluent.getJsonArray("offsets").getJsonObject(1).getString("error"))
-                .contains("has no partition 7");
+                .contains("Partition 7 of topic 'fields' does not exist");
         assertThat(byConfluent.fieldNames()).contains("key_schema_id", "value_schema_id");
     }
 

@@ -307,10 +307,10 @@ class HttpSharesTest {
         poll(curl);
         String one = "{\"topic\":\"wrong\",\"partition\":0,\"offset\":0,\"type\":\"accept\"}";
 
-        assertThat(wrong(curl, "")).contains("Give 1 to 10000 acknowledgements");
+        assertThat(wrong(curl, "")).contains("1 to 10000 acknowledgements");
         assertThat(wrong(curl, one + "," + one)).contains("acknowledged twice");
-        assertThat(wrong(curl, one.replace("accept", "done"))).contains("accept, release, reject and renew");
-        assertThat(wrong(curl, one.replace("\"wrong\"", "\"nowhere\""))).contains("There is no topic 'nowhere'");
+        assertThat(wrong(curl, one.replace("accept", "done"))).contains("accept, release, reject, renew");
+        assertThat(wrong(curl, one.replace("\"wrong\"", "\"nowhere\""))).contains("'nowhere' does not exist");
         assertThat(wrong(curl, one.replace(":0,\"type", ":9,\"type"))).contains("never delivered");
         assertThat(http.post(curl + "/offsets", "{}").body()).contains("is a share consumer");
     }

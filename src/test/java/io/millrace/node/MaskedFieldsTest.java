@@ -242,14 +242,14 @@ class MaskedFieldsTest {
         }
         Answer refused = search("filter", "value.card.number == '" + SECRET + "'");
         assertThat(refused.status()).isEqualTo(422);
-        assertThat(refused.body()).contains("The field value.card.number is hidden from you");
+        assertThat(refused.body()).contains("The field value.card.number is masked");
     }
 
     @Test
     void whoReadsOverAnotherWayIsRefused() {
         assertThat(http.post("/topics/cards/send?target=mine", "").status()).isEqualTo(403);
         assertThat(http.get("/topics/cards/partitions/0/records").body())
-                .contains("User:ANONYMOUS may not READ topic cards");
+                .contains("User:ANONYMOUS is not authorized to READ topic cards");
         http.postKafka("/consumers/readers", "", "{\"name\":\"one\",\"format\":\"binary\"}");
         assertThat(http.postKafka("/consumers/readers/instances/one/subscription", "", "{\"topics\":[\"cards\"]}")
                         .status())
@@ -265,6 +265,7 @@ class MaskedFieldsTest {
     @Test
     void aTopicThatHidesNothingIsForReadersAlone() throws ExecutionException, InterruptedException {
         assertThat(http.get("/topics/bare/search").status()).isEqualTo(403);
-        assertThat(http.get("/topics/bare/search").body()).contains("User:ANONYMOUS may not READ topic bare");
+        assertThat(http.get("/topics/bare/search").body())
+                .contains("User:ANONYMOUS is not authorized to READ topic bare");
     }
 }

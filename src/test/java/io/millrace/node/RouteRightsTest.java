@@ -56,7 +56,7 @@ class RouteRightsTest {
                         Needs.onTopic(Operation.READ),
                         request -> Future.succeededFuture(ApiReply.noContent())))
                 .hasMessageContaining("GET /admin/things/{thing}")
-                .hasRootCauseMessage("the path of the route has no {topic}, but [thing]");
+                .hasRootCauseMessage("the route has no path parameter {topic}, only [thing]");
     }
 
     private static String line(Endpoint endpoint) {

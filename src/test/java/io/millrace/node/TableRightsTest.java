@@ -50,8 +50,9 @@ class TableRightsTest {
 
             var refused = store.get(node.http().uri(), file);
             assertThat(refused.statusCode()).isEqualTo(403);
-            assertThat(new String(refused.body(), UTF_8)).contains("User:ANONYMOUS may not READ topic orders.");
-            assertThat(node.http().get(TABLE).body()).contains("There is no table 'orders'.");
+            assertThat(new String(refused.body(), UTF_8))
+                    .contains("User:ANONYMOUS is not authorized to READ topic orders.");
+            assertThat(node.http().get(TABLE).body()).contains("Table 'orders' does not exist.");
         }
     }
 

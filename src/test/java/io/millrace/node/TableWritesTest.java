@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class TableWritesTest {
     private static final String TABLES = "/iceberg/v1/namespaces/topics/tables";
-    private static final String WHY = "SQL can read tables, not change them. Rows come by producing to the topic";
+    private static final String WHY = "Tables are read-only. To add rows, produce to the topic";
 
     @Test
     void sayToEnginesWhatTablesAreWrittenBy(@TempDir Path home) throws Exception {

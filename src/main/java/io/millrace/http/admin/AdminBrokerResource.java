@@ -92,7 +92,8 @@ public final class AdminBrokerResource {
         int id = request.pathNumber("broker", ProblemCode.BROKER_NOT_FOUND);
         BrokerRegistration broker = cluster.image().brokers().get(id);
         if (broker == null) {
-            throw new RequestRefused(ProblemCode.BROKER_NOT_FOUND, "There is no broker " + id + " in the cluster.");
+            throw new RequestRefused(
+                    ProblemCode.BROKER_NOT_FOUND, "Broker " + id + " is not registered in the cluster.");
         }
         return broker;
     }

@@ -84,7 +84,7 @@ public final class AdminNodeResource {
         int id = request.pathNumber("broker", ProblemCode.BROKER_NOT_FOUND);
         return Optional.ofNullable(cluster.image().brokers().get(id))
                 .orElseThrow(() -> new RequestRefused(
-                        ProblemCode.BROKER_NOT_FOUND, "There is no broker " + id + " in the cluster."));
+                        ProblemCode.BROKER_NOT_FOUND, "Broker " + id + " is not registered in the cluster."));
     }
 
     private Future<ApiReply> instances(ApiRequest request) {
@@ -133,7 +133,7 @@ public final class AdminNodeResource {
         if (cluster.image().brokers().size() == 1) {
             throw new RequestRefused(
                     ProblemCode.ILLEGAL_STATE,
-                    "There is no other broker that could take the partitions of node " + broker.nodeId() + ".");
+                    "No other broker is available to host the partitions of broker " + broker.nodeId() + ".");
         }
         DrainPreview preview = DrainPreview.of(cluster.image(), broker);
         return alter(broker.nodeId(), ConfigOperation.set(DRAINING, "true"), dryRun)

@@ -113,12 +113,12 @@ public final class AdminReassignmentResource {
             }
         }
         throw new RequestRefused(
-                ProblemCode.UNPROCESSABLE, "kind '" + name + "' is not known; there are preferred and unclean.");
+                ProblemCode.UNPROCESSABLE, "Unknown election kind '" + name + "'. Valid values: preferred, unclean.");
     }
 
     private static void requireSome(List<?> commands) {
         if (commands.isEmpty()) {
-            throw new RequestRefused(ProblemCode.UNPROCESSABLE, "There are no partitions in the body.");
+            throw new RequestRefused(ProblemCode.UNPROCESSABLE, "The request body contains no partitions.");
         }
     }
 

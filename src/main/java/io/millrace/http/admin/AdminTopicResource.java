@@ -266,8 +266,8 @@ public final class AdminTopicResource {
         if (status.isLost() && filter.isAboutHealth()) {
             throw new RequestRefused(
                     ProblemCode.NOT_READY,
-                    "No quorum: writes are rejected, and it is unknown which partitions are offline or under-replicated."
-                            + " Start the brokers that are down, or query another node.");
+                    "No quorum: writes are rejected, and it is unknown which partitions are offline or"
+                            + " under-replicated. Start the brokers that are down, or query another broker.");
         }
         long broker = request.queryNumber("broker", ANY_BROKER, 0, Integer.MAX_VALUE);
         List<Place> found = new ArrayList<>();

@@ -159,7 +159,8 @@ public final class AdminTransactionResource {
         return Set.of(TransactionState.ofTitle(name)
                 .orElseThrow(() -> new RequestRefused(
                         ProblemCode.BAD_PARAMETER,
-                        "state=" + name + " is not known; there are all, open, and the states such as Ongoing.")));
+                        "Invalid parameter state=" + name
+                                + ". Valid values: all, open, or a transaction state such as Ongoing.")));
     }
 
     private Future<ApiReply> listHere(ApiRequest request) {
@@ -248,13 +249,13 @@ public final class AdminTransactionResource {
             if (!standing.getString("state").equals(TransactionState.ONGOING.title())) {
                 throw new RequestRefused(
                         ProblemCode.ILLEGAL_STATE,
-                        "'" + standing.getString("transactional_id")
-                                + "' has no transaction that could be aborted: it is " + standing.getString("state")
+                        "Transactional ID '" + standing.getString("transactional_id")
+                                + "' has no open transaction to abort. Its state is " + standing.getString("state")
                                 + ".");
             }
             JsonObject plan = new JsonObject()
                     .put("dry_run", dryRun)
-                    .put("effect", "The records of this transaction are aborted, and its producer is fenced.")
+                    .put("effect", "The transaction is aborted and its producer is fenced.")
                     .put("transaction", standing);
             return (dryRun ? Future.succeededFuture() : fence(standing)).map(done -> ApiReply.json(plan));
         });

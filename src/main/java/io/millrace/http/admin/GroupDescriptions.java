@@ -79,6 +79,7 @@ public final class GroupDescriptions {
     static Problem hasMembers(String groupId) {
         return new Problem(
                 ProblemCode.ILLEGAL_STATE,
-                "Group '" + groupId + "' has members, which go on where they are. Stop them first.");
+                "Group '" + groupId
+                        + "' has active members, which would continue from their current positions. Stop them first.");
     }
 }

@@ -23,7 +23,7 @@ public final class HealthFigures implements FigureSource {
     public void addTo(Exposition out) {
         Map<String, Boolean> good = new TreeMap<>();
         health.get().forEach(check -> good.merge(check.name(), check.good(), Boolean::logicalAnd));
-        out.gauge("millrace_health", "1 for what is as it should be: see /health/ready for the reason where it is not");
+        out.gauge("millrace_health", "1 if the health check passes; /health/ready gives the reason for a failure");
         good.forEach((name, fine) -> out.sample(fine ? 1 : 0, "check", name));
     }
 }

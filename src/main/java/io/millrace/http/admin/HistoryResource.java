@@ -105,7 +105,7 @@ public final class HistoryResource {
             case "day" -> insight.history().day();
             default ->
                 throw new RequestRefused(
-                        ProblemCode.BAD_PARAMETER, "range=" + range + " is not known; there are hour and day.");
+                        ProblemCode.BAD_PARAMETER, "Invalid parameter range=" + range + ". Valid values: hour, day.");
         };
     }
 
@@ -194,7 +194,7 @@ public final class HistoryResource {
         if (names.isEmpty() || names.contains("") || names.size() > MAX_TOPICS) {
             throw new RequestRefused(
                     ProblemCode.BAD_PARAMETER,
-                    "topics must name between 1 and " + MAX_TOPICS + " topics, separated by commas.");
+                    "topics must be a comma-separated list of 1 to " + MAX_TOPICS + " topics.");
         }
         return figures.of(names)
                 .map(topics -> ApiReply.json(

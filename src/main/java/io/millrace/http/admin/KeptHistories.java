@@ -78,7 +78,7 @@ final class KeptHistories {
                                 kept.put(node + " " + range, answer.body());
                             }
                         })
-                        .onFailure(away -> log.debug("Node {} did not tell its past", node, away));
+                        .onFailure(away -> log.debug("Failed to fetch the metrics history of broker {}", node, away));
             }
         }
     }

@@ -40,7 +40,7 @@ final class PartitionEmptying {
                     if (failure instanceof RequestRefused refused) {
                         return problem(plan.put("records", 0), refused.problem());
                     }
-                    throw new IllegalStateException(place + " could not be emptied", failure);
+                    throw new IllegalStateException("Failed to delete the records of " + place, failure);
                 });
     }
 

@@ -23,8 +23,8 @@ enum PartitionFilter {
         }
         throw new RequestRefused(
                 ProblemCode.BAD_PARAMETER,
-                "state=" + name
-                        + " is not known; there are all, under_replicated, leaderless, reassigning, not_preferred.");
+                "Invalid parameter state=" + name
+                        + ". Valid values: all, under_replicated, leaderless, reassigning, not_preferred.");
     }
 
     boolean takes(ClusterImage image, PartitionRegistration partition) {

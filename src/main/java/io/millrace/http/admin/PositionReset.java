@@ -144,7 +144,7 @@ public final class PositionReset {
         return cluster.image()
                 .topic(name)
                 .orElseThrow(
-                        () -> new RequestRefused(ProblemCode.TOPIC_NOT_FOUND, "There is no topic '" + name + "'."));
+                        () -> new RequestRefused(ProblemCode.TOPIC_NOT_FOUND, "Topic '" + name + "' does not exist."));
     }
 
     private static List<Integer> partitions(TopicRegistration topic, List<Integer> chosen) {
@@ -153,7 +153,8 @@ public final class PositionReset {
             if (partition < 0 || partition >= count) {
                 throw new RequestRefused(
                         ProblemCode.PARTITION_NOT_FOUND,
-                        topic.name() + " has no partition " + partition + ", it has " + count + ".");
+                        "Partition " + partition + " of topic '" + topic.name()
+                                + "' does not exist. The partition count is " + count + ".");
             }
         }
         return chosen.isEmpty()
@@ -178,7 +179,8 @@ public final class PositionReset {
             default ->
                 throw new RequestRefused(
                         ProblemCode.UNPROCESSABLE,
-                        "to '" + to + "' is not known; there are earliest, latest, offset, timestamp and shift.");
+                        "Invalid value '" + to
+                                + "' for the field 'to'. Valid values: earliest, latest, offset, timestamp, shift.");
         };
     }
 
@@ -190,7 +192,7 @@ public final class PositionReset {
             if (now == OffsetFetch.NO_OFFSET) {
                 throw new RequestRefused(
                         ProblemCode.ILLEGAL_STATE,
-                        "Group " + groupId + " has no position in " + partition + " that could be shifted.");
+                        "Group " + groupId + " has no committed offset to shift for " + partition + ".");
             }
             long wanted = by > 0 && now > Long.MAX_VALUE - by ? Long.MAX_VALUE : Math.max(0, now + by);
             return within(place, new OffsetQuery.Latest(FetchIsolation.HIGH_WATERMARK), wanted);
@@ -198,8 +200,8 @@ public final class PositionReset {
     }
 
     private static long required(Optional<Long> value, String name) {
-        return value.orElseThrow(() ->
-                new RequestRefused(ProblemCode.UNPROCESSABLE, "The field '" + name + "' is missing in the body."));
+        return value.orElseThrow(() -> new RequestRefused(
+                ProblemCode.UNPROCESSABLE, "The field '" + name + "' is missing from the request body."));
     }
 
     /** An offset that is there to be read; the nearest one otherwise. */

@@ -158,7 +158,8 @@ public final class ReplicaResource {
         if (!partition.hasLeader()) {
             throw new RequestRefused(
                     ProblemCode.NO_LEADER,
-                    request.pathParameter("topic") + "-" + partition.partition() + " has no leader now. Try again.");
+                    request.pathParameter("topic") + "-" + partition.partition()
+                            + " currently has no leader. Retry shortly.");
         }
         return Future.succeededFuture(partition.leader());
     }
@@ -172,7 +173,8 @@ public final class ReplicaResource {
         if (!partition.replicas().contains(broker)) {
             throw new RequestRefused(
                     ProblemCode.BROKER_NOT_FOUND,
-                    "Broker " + broker + " has no replica of this partition. There are: " + partition.replicas() + ".");
+                    "Broker " + broker + " does not host a replica of this partition. Replicas: " + partition.replicas()
+                            + ".");
         }
         return Future.succeededFuture(broker);
     }

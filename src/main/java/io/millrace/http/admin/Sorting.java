@@ -15,11 +15,11 @@ record Sorting(String by, boolean descending) {
         if (!known.contains(by)) {
             throw new RequestRefused(
                     ProblemCode.BAD_PARAMETER,
-                    "sort=" + by + " is not known; there are " + String.join(", ", known) + ".");
+                    "Invalid parameter sort=" + by + ". Valid values: " + String.join(", ", known) + ".");
         }
         if (!List.of("asc", "desc").contains(order)) {
             throw new RequestRefused(
-                    ProblemCode.BAD_PARAMETER, "order=" + order + " is not known; there are asc and desc.");
+                    ProblemCode.BAD_PARAMETER, "Invalid parameter order=" + order + ". Valid values: asc, desc.");
         }
         return new Sorting(by, order.equals("desc"));
     }

@@ -14,7 +14,6 @@ import io.millrace.cluster.PartitionRegistration;
 import io.millrace.cluster.controller.placement.SpreadProposal;
 import io.millrace.cluster.controller.placement.SpreadProposal.Move;
 import io.millrace.cluster.controller.placement.SpreadProposal.Place;
-import io.millrace.common.text.Amounts;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.JsonFields;
@@ -89,12 +88,13 @@ public final class SpreadResource {
         if (!ready.containsAll(brokers) || brokers.isEmpty()) {
             throw new RequestRefused(
                     ProblemCode.UNPROCESSABLE,
-                    "Not every broker of " + brokers + " can take partitions. Ready for them are " + ready + ".");
+                    "Some of the brokers " + brokers + " cannot accept partitions. Eligible brokers: " + ready + ".");
         }
         if (wish.replicas().filter(count -> count > brokers.size()).isPresent()) {
             throw new RequestRefused(
                     ProblemCode.UNPROCESSABLE,
-                    wish.replicas().get() + " replicas need as many brokers; there are " + brokers + ".");
+                    "Replication factor " + wish.replicas().get() + " is larger than the number of available brokers: "
+                            + brokers + ".");
         }
         SpreadProposal proposal = SpreadProposal.of(image, wish.places(), brokers, wish.replicas());
         return nodes.ask(SIZES_HERE, request).map(answers -> {
@@ -160,13 +160,13 @@ public final class SpreadResource {
                     .filter(node -> !isActive(image, node))
                     .map(String::valueOf)
                     .collect(Collectors.joining(", "));
-            return Optional.of("It is offline, and nobody can copy it: what it holds is on broker " + away
-                    + ". Start that again; then the partition is back, and can be moved.");
+            return Optional.of("The partition is offline and cannot be reassigned. Its data is on broker " + away
+                    + ". Restart that broker to bring the partition online, then reassign it.");
         }
         return copies > brokers
-                ? Optional.of(Amounts.count(copies, "copy", "copies") + " need as many brokers, and there "
-                        + (brokers == 1 ? "is 1" : "are " + brokers)
-                        + " with room. Start those that are away, make room on full ones, or add one.")
+                ? Optional.of("Replication factor " + copies
+                        + " is larger than the number of available brokers with free disk space (" + brokers
+                        + "). Start the brokers that are down, free disk space, or add a broker.")
                 : Optional.empty();
     }
 

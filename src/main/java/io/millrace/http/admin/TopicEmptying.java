@@ -61,7 +61,7 @@ public final class TopicEmptying {
         if (InternalTopics.contains(topic.name())) {
             throw new RequestRefused(
                     ProblemCode.NOT_ALLOWED,
-                    topic.name() + " is internal: only the cluster itself writes to it, and deletes from it.");
+                    topic.name() + " is an internal topic. Only brokers can write or delete its records.");
         }
         boolean dryRun = request.querySwitch("dry_run");
         List<Integer> leaders = topic.partitions().stream()

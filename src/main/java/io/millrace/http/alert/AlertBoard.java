@@ -162,7 +162,7 @@ public final class AlertBoard {
                         Alerts.of(
                                         "node_silent",
                                         Alerts.CRITICAL,
-                                        "Broker " + node + " does not answer questions about itself.")
+                                        "Broker " + node + " does not respond to status requests.")
                                 .put("broker", node),
                         silence.ageMs(String.valueOf(node), now),
                         afterMs,

@@ -158,8 +158,8 @@ public final class AlertDelivery {
      */
     Future<Map<String, String>> tryOut() {
         List<Told> now = receivers(configs.effective().alerts());
-        JsonObject alert =
-                Alerts.of("test", Alerts.WARNING, "This is a test: somebody wants to know whether alerts arrive.");
+        JsonObject alert = Alerts.of(
+                "test", Alerts.WARNING, "This is a test alert, sent to verify that notifications are delivered.");
         AlertNews news = new AlertNews(List.of(Alerts.lasting(alert, 0, 0, nowMs.getAsLong())), List.of());
         Map<String, String> outcomes = new ConcurrentSkipListMap<>();
         List<Future<Void>> told = now.stream()
@@ -201,7 +201,7 @@ public final class AlertDelivery {
         try {
             receivers.add(new Told(making.make()));
         } catch (IllegalArgumentException notAnAddress) {
-            log.warn("{} names nobody who could be told of alerts: {}", key, notAnAddress.getMessage());
+            log.warn("{} is not a valid alert receiver: {}", key, notAnAddress.getMessage());
         }
     }
 
@@ -233,7 +233,7 @@ public final class AlertDelivery {
                         told.pauseMs = Math.min(MAX_PAUSE_MS, Math.max(intervalMs, told.pauseMs * 2));
                         told.nextMs = nowMs.getAsLong() + told.pauseMs;
                         log.warn(
-                                "{} could not be told of alerts and will be again in {} s: {}",
+                                "Failed to send alerts to {}. Retrying in {} s: {}",
                                 told.receiver,
                                 told.pauseMs / 1_000,
                                 SocketReasons.of(done.cause()));

@@ -38,8 +38,8 @@ record AlertNews(List<JsonObject> raised, List<JsonObject> over) {
         if (!over.isEmpty()) {
             parts.add(
                     parts.isEmpty()
-                            ? Amounts.count(over.size(), "alert") + " over"
-                            : Amounts.count(over.size()) + " over");
+                            ? Amounts.count(over.size(), "alert") + " resolved"
+                            : Amounts.count(over.size()) + " resolved");
         }
         return String.join(", ", parts);
     }
@@ -52,7 +52,7 @@ record AlertNews(List<JsonObject> raised, List<JsonObject> over) {
                 .append(alert.getString("message"))
                 .append('\n'));
         over.forEach(alert ->
-                text.append("over: ").append(alert.getString("message")).append('\n'));
+                text.append("resolved: ").append(alert.getString("message")).append('\n'));
         return text.toString();
     }
 

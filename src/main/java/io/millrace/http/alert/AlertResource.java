@@ -72,7 +72,7 @@ public final class AlertResource {
             if (outcomes.isEmpty()) {
                 throw new RequestRefused(
                         ProblemCode.UNPROCESSABLE,
-                        "Nobody is told of alerts: set alert.webhook.url, or alert.mail.server and alert.mail.to.");
+                        "No alert receiver is configured. Set alert.webhook.url, or alert.mail.server and alert.mail.to.");
             }
             JsonArray told = new JsonArray();
             outcomes.forEach((receiver, problem) -> told.add(

@@ -136,9 +136,9 @@ final class ClusterConditions {
     private static String describe(BrokerRegistration broker) {
         String node = "Broker " + broker.nodeId();
         return switch (broker.state()) {
-            case STARTING -> node + " is starting and leads nothing yet.";
-            case STOPPING -> node + " is stopping and leads nothing any more.";
-            default -> node + " is away and leads nothing until it is back.";
+            case STARTING -> node + " is starting and does not lead any partitions yet.";
+            case STOPPING -> node + " is shutting down and no longer leads any partitions.";
+            default -> node + " is down and does not lead any partitions.";
         };
     }
 
@@ -151,12 +151,11 @@ final class ClusterConditions {
         String partitions = Amounts.count(states.size(), "partition");
         String are = partitions + (states.size() == 1 ? " is " : " are ");
         String message = switch (fault.kind()) {
-            case LEADERLESS -> are + "offline, nobody can write or read: " + names + "." + lastCopies(waitsFor);
+            case LEADERLESS -> are + "offline and cannot be read or written: " + names + "." + lastCopies(waitsFor);
             case TOO_FEW_IN_SYNC ->
-                partitions
-                        + " cannot be written with acks=all, because fewer copies are in sync than min.insync.replicas asks for: "
+                partitions + " cannot accept acks=all writes, because the ISR is smaller than min.insync.replicas: "
                         + names + ".";
-            default -> are + "short of copies that are in sync: " + names + ".";
+            default -> are + "under-replicated: " + names + ".";
         };
         JsonObject alert = Alerts.of(fault.kind(), fault.severity(), message).put("partitions", states.size());
         return waitsFor.isEmpty() ? alert : alert.put("waits_for", new JsonArray(List.copyOf(waitsFor)));
@@ -166,8 +165,8 @@ final class ClusterConditions {
     private static String lastCopies(Set<Integer> nodes) {
         return nodes.isEmpty()
                 ? ""
-                : " What was acknowledged last is on broker "
+                : " The last acknowledged records are on " + (nodes.size() == 1 ? "broker " : "brokers ")
                         + nodes.stream().map(String::valueOf).collect(Collectors.joining(", ")) + ", which "
-                        + (nodes.size() == 1 ? "is" : "are") + " away.";
+                        + (nodes.size() == 1 ? "is" : "are") + " down.";
     }
 }

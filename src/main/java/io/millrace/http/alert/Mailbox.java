@@ -40,7 +40,7 @@ final class Mailbox implements AlertReceiver {
     private static MailConfig config(String server) {
         URI address = URI.create(server.contains("://") ? server.strip() : "smtp://" + server.strip());
         if (address.getHost() == null) {
-            throw new IllegalArgumentException("it must look like smtp://user:password@mail.example.org:587");
+            throw new IllegalArgumentException("expected a URL such as smtp://user:password@mail.example.org:587");
         }
         boolean tls = "smtps".equals(address.getScheme());
         MailConfig config = new MailConfig()

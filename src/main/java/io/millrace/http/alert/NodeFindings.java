@@ -170,13 +170,13 @@ public final class NodeFindings {
         return Optional.of(Alerts.of(
                 "damaged_records",
                 Alerts.CRITICAL,
-                "Broker %d has damaged records in %s. In %s %s"
+                "Broker %d has corrupt records in %s. In %s %s"
                         .formatted(
                                 nodeId, Alerts.some(List.copyOf(damaged.keySet())), first.getKey(), first.getValue())));
     }
 
     private Optional<JsonObject> ofDisk(LogDirFacts directory, int index) {
-        String place = directory.path() + " of broker " + nodeId;
+        String place = "Log directory " + directory.path() + " on broker " + nodeId;
         Optional<DiskRoom> little = reserve.of(directory.path());
         boolean full = directory.usableBytes() >= 0 && directory.usableBytes() < MB;
         List<String> unwritable = replicas.unwritable(directory.path(), full);
@@ -193,14 +193,16 @@ public final class NodeFindings {
                     "disk_nearly_full",
                     Alerts.CRITICAL,
                     place
-                            + (full ? " is full" : " has " + Amounts.count(directory.usableBytes() / MB) + " MB left")
+                            + (full
+                                    ? " is full"
+                                    : " has only " + Amounts.count(directory.usableBytes() / MB) + " MB free")
                             + (unwritable.isEmpty() ? "." : ". " + cannotBeWritten(unwritable))));
         } else if (!unwritable.isEmpty()) {
             found = Optional.of(Alerts.of(
                     "log_dir_failing",
                     Alerts.CRITICAL,
-                    place + " does not take what is written. " + cannotBeWritten(unwritable)
-                            + " The broker's log says why."));
+                    place + " has write errors. " + cannotBeWritten(unwritable)
+                            + " See the broker log for the cause."));
         } else {
             OptionalDouble hours = DiskForecast.hoursLeft(history, index, directory.usableBytes());
             found = hours.isPresent() && hours.getAsDouble() < SOON_HOURS
@@ -208,7 +210,7 @@ public final class NodeFindings {
                             "disk_full_soon",
                             Alerts.WARNING,
                             place + " will be full in " + Amounts.duration((long) (hours.getAsDouble() * HOUR_MS))
-                                    + " if it goes on like this."))
+                                    + " at the current rate."))
                     : Optional.empty();
         }
         return found.map(alert -> alert.put("path", directory.path().toString()));

@@ -23,7 +23,7 @@ final class Webhook implements AlertReceiver {
         this.address = URI.create(address.strip());
         if (this.address.getHost() == null
                 || !String.valueOf(this.address.getScheme()).startsWith("http")) {
-            throw new IllegalArgumentException("it must begin with http:// or https:// and name a host");
+            throw new IllegalArgumentException("the URL must start with http:// or https:// and include a host");
         }
         this.client = vertx.createHttpClient();
     }
@@ -39,7 +39,7 @@ final class Webhook implements AlertReceiver {
                 .compose(request -> request.send(news.toJson(clusterId).toBuffer()))
                 .compose(response -> response.statusCode() / 100 == 2
                         ? Future.succeededFuture()
-                        : Future.failedFuture("it answered " + response.statusCode()));
+                        : Future.failedFuture("received HTTP status " + response.statusCode()));
     }
 
     @Override

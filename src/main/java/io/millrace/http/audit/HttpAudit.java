@@ -55,7 +55,7 @@ public final class HttpAudit {
      * @param how it was tried, such as {@code PASSWORD}
      */
     public void login(HttpServerRequest request, String user, String how, boolean accepted) {
-        login(request, user, how, accepted ? "" : "the name or the password is wrong");
+        login(request, user, how, accepted ? "" : "invalid username or password");
     }
 
     /**
@@ -114,7 +114,7 @@ public final class HttpAudit {
             (people.isEmpty() ? RouteDeeds.of(asked, body, answer, ending) : people)
                     .forEach(deed -> trail.note(who, deed, requestId));
         } catch (RuntimeException bug) { // The client gets its answer nevertheless.
-            log.error("No event about {}", asked.name(), bug);
+            log.error("Failed to record an audit event for {}", asked.name(), bug);
         }
     }
 

@@ -36,7 +36,7 @@ public final class Accepted {
         }
         throw new RequestRefused(
                 ProblemCode.NOT_ACCEPTABLE,
-                "Records cannot be given as '" + header + "', but as " + EmbeddedFormat.mediaTypes() + ".");
+                "Records cannot be returned as '" + header + "'. Use " + EmbeddedFormat.mediaTypes() + ".");
     }
 
     /** Whether a client takes records in this format. */
@@ -56,8 +56,8 @@ public final class Accepted {
             default ->
                 throw new RequestRefused(
                         ProblemCode.BAD_PARAMETER,
-                        "isolation level '" + name.orElse("")
-                                + "' is not known; there are read_uncommitted and read_committed.");
+                        "Unknown isolation level '" + name.orElse("")
+                                + "'. Valid values: read_uncommitted, read_committed.");
         };
     }
 }

@@ -108,7 +108,7 @@ public final class ProduceResource {
         if (record.partition().isPresent()) {
             throw new RequestRefused(
                     ProblemCode.UNKNOWN_FIELD,
-                    "The partition stands in the path and in a record. Remove one of them.",
+                    "The partition is specified both in the path and in a record. Remove one of them.",
                     StrimziValidation.unknownProperty("partition"));
         }
         return new IncomingRecord(partition, record.timestampMs(), record.key(), record.value(), record.headers());
@@ -120,7 +120,7 @@ public final class ProduceResource {
                 .filter(Outcome.Refused.class::isInstance)
                 .findFirst()
                 .ifPresent(refused -> log.warn(
-                        "{}: records that were produced with async=true were refused: {}",
+                        "{}: records produced with async=true were rejected: {}",
                         topic.name(),
                         ((Outcome.Refused<Placed>) refused).refusal().message()));
     }

@@ -92,8 +92,7 @@ public final class RecordResource {
     private Future<Long> startOffset(ApiRequest request, PartitionRef place, FetchIsolation isolation) {
         if (request.query().containsKey("offset")) {
             if (request.query().containsKey("timestamp")) {
-                throw new RequestRefused(
-                        ProblemCode.BAD_PARAMETER, "Give an offset or a timestamp as the start, not both.");
+                throw new RequestRefused(ProblemCode.BAD_PARAMETER, "Specify either offset or timestamp, not both.");
             }
             return Future.succeededFuture(request.queryNumber("offset", 0, 0, Long.MAX_VALUE));
         }

@@ -35,7 +35,8 @@ public final class TopicViews {
                 .seenBy(rights.access())
                 .topic(name)
                 .orElseThrow(() -> new RequestRefused(
-                        ProblemCode.TOPIC_NOT_FOUND, "There is no topic '" + name + "'. GET /topics lists them."));
+                        ProblemCode.TOPIC_NOT_FOUND,
+                        "Topic '" + name + "' does not exist. Use GET /topics to list topics."));
     }
 
     /** The partition in the path. */
@@ -45,7 +46,7 @@ public final class TopicViews {
         if (number < 0 || number >= topic.partitions().size()) {
             throw new RequestRefused(
                     ProblemCode.PARTITION_NOT_FOUND,
-                    topic.name() + " has no partition " + number + ", it has "
+                    "Partition " + number + " of topic '" + topic.name() + "' does not exist. The partition count is "
                             + topic.partitions().size() + ".",
                     "Specified partition does not exist.");
         }

@@ -51,7 +51,7 @@ public final class ForwardedRequests {
             return handler == null
                     ? Future.succeededFuture(Outcome.done(new Problem(
                                     ProblemCode.NOT_READY,
-                                    "Node " + nodeId + " does not serve " + call.handler() + " yet.")
+                                    "Broker " + nodeId + " is not ready to handle " + call.handler() + " requests.")
                             .toReply()))
                     : answered(handler, ofSender(call.request())).map(Outcome::done);
         });
@@ -69,7 +69,9 @@ public final class ForwardedRequests {
                 return refused.problem().toReply(request.dialect());
             }
             log.error("{} {} failed", request.method(), request.target(), failure);
-            return new Problem(ProblemCode.INTERNAL, "The node failed on this request: its log says why.")
+            return new Problem(
+                            ProblemCode.INTERNAL,
+                            "The request failed with an internal error. See the broker log for details.")
                     .toReply(request.dialect());
         });
     }

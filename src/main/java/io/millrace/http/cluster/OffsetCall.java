@@ -60,7 +60,7 @@ record OffsetCall(PartitionRef partition, OffsetQuery query) {
                     yield new OffsetQuery.AtTimestamp(in.readLong(), isolation);
                 }
                 case READABLE -> new OffsetQuery.EarliestReadable(in.readLong());
-                default -> throw new IOException("a question of kind " + kind);
+                default -> throw new IOException("unknown offset query type " + kind);
             };
             return new OffsetCall(partition, query);
         }

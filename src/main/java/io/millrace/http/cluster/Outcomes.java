@@ -19,7 +19,7 @@ final class Outcomes {
                             count,
                             Outcome.refused(
                                     Refusal.Reason.UNKNOWN_SERVER_ERROR,
-                                    "A node answered " + outcomes.size() + " of " + count + " questions."));
+                                    "A broker returned " + outcomes.size() + " results for " + count + " requests."));
         }
         return Collections.nCopies(
                 count, new Outcome.Refused<>(((Outcome.Refused<List<Outcome<T>>>) outcome).refusal()));

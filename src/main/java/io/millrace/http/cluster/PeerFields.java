@@ -73,7 +73,7 @@ final class PeerFields {
 
     private static int bounded(int count, int most) throws IOException {
         if (count < 0 || count > most) {
-            throw new IOException("a count of " + count);
+            throw new IOException("invalid count " + count);
         }
         return count;
     }

@@ -166,8 +166,7 @@ public final class RoutedReads {
                     found.aborted(),
                     RecordSlice.copyOf(slice)));
         } catch (IOException failure) {
-            return Outcome.refused(
-                    Refusal.Reason.STORAGE_ERROR, "The records could not be read: " + failure.getMessage());
+            return Outcome.refused(Refusal.Reason.STORAGE_ERROR, "Failed to read records: " + failure.getMessage());
         }
     }
 }

@@ -197,7 +197,7 @@ public final class RoutedShares {
                 acknowledged.putIfAbsent(
                         records.place(),
                         Optional.of(new Refusal(
-                                Reason.STORAGE_ERROR, "Records could not be read: " + unreadable.getMessage())));
+                                Reason.STORAGE_ERROR, "Failed to read records: " + unreadable.getMessage())));
             }
         }
         return new Visited(reply.lockMs(), acknowledged, partitions);

@@ -39,7 +39,8 @@ public sealed interface TopicPlace {
         }
         throw new RequestRefused(
                 ProblemCode.BAD_PARAMETER,
-                name + "=" + text + " must be earliest, latest, offset:N or timestamp:MS (milliseconds since 1970).");
+                name + "=" + text
+                        + " must be earliest, latest, offset:N or timestamp:MS (milliseconds since the Unix epoch).");
     }
 
     /** The first offset at or behind this place; the end of the partition when there is none. */

@@ -42,7 +42,7 @@ record ConsoleFile(String mediaType, Buffer content, Buffer gzipped, String enti
         try (GZIPOutputStream gzip = new GZIPOutputStream(out)) {
             gzip.write(content);
         } catch (IOException impossible) {
-            throw new IllegalStateException("memory cannot fail to be written", impossible);
+            throw new IllegalStateException("unexpected failure writing to memory", impossible);
         }
         return Buffer.buffer(out.toByteArray());
     }

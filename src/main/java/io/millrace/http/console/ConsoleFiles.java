@@ -48,7 +48,7 @@ final class ConsoleFiles {
         }
         byte[] template = contents.remove(PAGE);
         if (template == null) {
-            throw new FileNotFoundException("the jar has no console/" + PAGE);
+            throw new FileNotFoundException("the jar does not contain console/" + PAGE);
         }
         Map<String, ConsoleFile> files = new TreeMap<>();
         contents.forEach((name, content) -> files.put(name, ConsoleFile.of(name, content)));
@@ -72,7 +72,7 @@ final class ConsoleFiles {
     private static byte[] resource(String name) throws IOException {
         try (InputStream in = ConsoleFiles.class.getClassLoader().getResourceAsStream(name)) {
             if (in == null) {
-                throw new FileNotFoundException("the jar has no " + name);
+                throw new FileNotFoundException("the jar does not contain " + name);
             }
             return in.readAllBytes();
         }

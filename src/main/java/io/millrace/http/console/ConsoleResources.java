@@ -26,7 +26,7 @@ final class ConsoleResources {
     static Map<String, byte[]> read() throws IOException {
         URL page = ConsoleResources.class.getClassLoader().getResource(FOLDER + "index.html");
         if (page == null) {
-            throw new FileNotFoundException("there is no " + FOLDER + " on the class path");
+            throw new FileNotFoundException(FOLDER + " was not found on the classpath");
         }
         if (page.openConnection() instanceof JarURLConnection connection) {
             // Not the cached one: closing that would close it under the class loader.

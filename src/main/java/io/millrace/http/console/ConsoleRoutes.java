@@ -103,7 +103,7 @@ public final class ConsoleRoutes {
         }
         vertx.executeBlocking(loader)
                 .onFailure(failure -> {
-                    log.error("The console cannot be read from the jar", failure);
+                    log.error("Failed to load the console from the jar", failure);
                     files.set(null);
                 })
                 .onComplete(loading);
@@ -113,7 +113,8 @@ public final class ConsoleRoutes {
     private static void apologize(RoutingContext context) {
         Problem problem = new Problem(
                 ProblemCode.INTERNAL,
-                "The console cannot be read from the jar of this node: its log says why. The HTTP API is not touched by it.");
+                "Failed to load the console from this broker's jar. See the broker log for details. The HTTP"
+                        + " API is not affected.");
         context.response()
                 .setStatusCode(problem.code().status())
                 .putHeader("Content-Type", Problem.MEDIA_TYPE)

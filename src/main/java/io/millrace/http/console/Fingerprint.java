@@ -18,7 +18,7 @@ final class Fingerprint {
             }
             return HexFormat.of().formatHex(digest.digest(), 0, BYTES);
         } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException("every Java has SHA-256", impossible);
+            throw new IllegalStateException("SHA-256 is not available in this JVM", impossible);
         }
     }
 }

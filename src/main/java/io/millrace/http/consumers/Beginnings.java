@@ -119,8 +119,11 @@ final class Beginnings {
             throw new RequestRefused(
                     ProblemCode.BROKER_ERROR,
                     "Undefined offset with no reset policy for partition " + place.topic() + "-" + place.partition()
-                            + ": the group has committed " + (committed < 0 ? "none" : "one that is not in the log")
-                            + ". Seek, or make a consumer with auto.offset.reset.");
+                            + ": "
+                            + (committed < 0
+                                    ? "the group has no committed offset"
+                                    : "the committed offset is out of range")
+                            + ". Seek to an offset, or create a consumer with auto.offset.reset set to earliest or latest.");
         }
         Long end = ends.get(place);
         return end != null ? Future.succeededFuture(end) : find(place, settings.reset() == OffsetReset.EARLIEST);

@@ -165,7 +165,7 @@ final class Consumer {
         if (!chosen.isEmpty()) {
             throw new RequestRefused(
                     ProblemCode.ALREADY_SUBSCRIBED,
-                    "Consumer '" + name + "' was assigned partitions; delete its subscription first.");
+                    "Consumer '" + name + "' has manually assigned partitions. Delete its subscription first.");
         }
         subscriber = reader.caller().principal();
         membership.subscribe(topics, pattern);
@@ -176,7 +176,7 @@ final class Consumer {
         if (subscribed()) {
             throw new RequestRefused(
                     ProblemCode.ALREADY_SUBSCRIBED,
-                    "Consumer '" + name + "' is subscribed to topics; delete its subscription first.");
+                    "Consumer '" + name + "' is subscribed to topics. Delete its subscription first.");
         }
         subscriber = reader.caller().principal();
         chosen.choose(partitions);
@@ -239,7 +239,7 @@ final class Consumer {
         if (!subscribed() && chosen.isEmpty()) {
             throw new RequestRefused(
                     ProblemCode.NOT_SUBSCRIBED,
-                    "Consumer '" + name + "' is neither subscribed nor assigned partitions.");
+                    "Consumer '" + name + "' is not subscribed to any topics or assigned any partitions.");
         }
         reader.requireAnyToRead(named(), subscriber);
         return polls.poll(

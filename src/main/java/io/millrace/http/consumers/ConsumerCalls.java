@@ -75,7 +75,7 @@ public final class ConsumerCalls {
             String handler, String groupId, String name, Map<String, String> query, JsonObject body) {
         ApiHandler called = handlers.get(handler);
         if (called == null) {
-            throw new IllegalArgumentException("there is no handler " + handler);
+            throw new IllegalArgumentException("unknown handler " + handler);
         }
         Map<String, String> path = new HashMap<>();
         path.put("group", groupId);

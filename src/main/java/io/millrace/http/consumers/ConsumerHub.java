@@ -212,7 +212,8 @@ public final class ConsumerHub {
         if (isLive(groupId, name)) {
             throw new RequestRefused(
                     ProblemCode.CONSUMER_EXISTS,
-                    "There is a consumer '" + name + "' in group '" + groupId + "' already. Delete it, or use it.");
+                    "Consumer '" + name + "' already exists in group '" + groupId
+                            + "'. Use the existing consumer, or delete it first.");
         }
     }
 
@@ -230,7 +231,8 @@ public final class ConsumerHub {
         if (consumers.size() + shares.size() >= maxConsumers) {
             throw new RequestRefused(
                     ProblemCode.TOO_MANY_CONSUMERS,
-                    "This node has http.consumers.max (" + maxConsumers + ") consumers. Delete those you do not use.");
+                    "This broker has reached the consumer limit, http.consumers.max (" + maxConsumers
+                            + "). Delete unused consumers.");
         }
     }
 
@@ -252,7 +254,7 @@ public final class ConsumerHub {
     /** A consumer that another node had, when this one coordinates its group now: the same member, which joins again. */
     private Optional<Consumer> restored(String groupId, String name) {
         return notes.find(groupId, name).map(note -> {
-            log.info("Consumer '{}' of group '{}' goes on here", name, groupId);
+            log.info("Resumed consumer '{}' of group '{}' on this broker", name, groupId);
             Consumer consumer = make(groupId, name, note.getString("member"), note.getJsonObject("settings"));
             consumer.resume(note);
             notes.write(consumer.note());
@@ -277,8 +279,8 @@ public final class ConsumerHub {
         if (consumer == null) {
             throw new RequestRefused(
                     ProblemCode.CONSUMER_NOT_FOUND,
-                    "There is no consumer '" + name + "' in group '" + groupId
-                            + "': it was never made, or was not used for too long. Create it again.");
+                    "Consumer '" + name + "' does not exist in group '" + groupId
+                            + "'. It was never created, or was closed after being idle. Create it again.");
         }
         consumer.lastUsedMs = nowMs();
         return consumer;
@@ -326,7 +328,7 @@ public final class ConsumerHub {
             }
         }
         for (Consumer consumer : idle) {
-            log.info("Consumer '{}' of group '{}' was not used for too long: closed", consumer.name, consumer.groupId);
+            log.info("Closed idle consumer '{}' of group '{}'", consumer.name, consumer.groupId);
             remove(consumer).onFailure(failure -> gone(consumer, failure));
         }
     }
@@ -336,7 +338,7 @@ public final class ConsumerHub {
         boolean elsewhere =
                 failure instanceof RequestRefused refused && refused.problem().code() == ProblemCode.NO_COORDINATOR;
         log.info(
-                "Consumer '{}' of group '{}' could not speak to its group: {}",
+                "Consumer '{}' of group '{}' failed to communicate with the group coordinator: {}",
                 consumer.name,
                 consumer.groupId,
                 failure.getMessage());

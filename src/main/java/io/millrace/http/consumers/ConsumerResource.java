@@ -160,7 +160,7 @@ public final class ConsumerResource {
         throw new RequestRefused(
                 ProblemCode.ILLEGAL_STATE,
                 "Consumer '" + hub.find(request).name
-                        + "' commits positions. Records are acknowledged by consumers that are made with \"type\":\"share\".");
+                        + "' commits offsets. Only consumers created with \"type\":\"share\" can acknowledge records.");
     }
 
     private ApiHandler owned(String name, ApiHandler handler) {
@@ -210,12 +210,13 @@ public final class ConsumerResource {
         body.end();
         topics.forEach(topic -> request.rights().require(Right.onTopic(Operation.READ, topic)));
         if (listed && pattern.isPresent()) {
-            throw new RequestRefused(ProblemCode.ALREADY_SUBSCRIBED, "Give topics or a topic_pattern, not both.");
+            throw new RequestRefused(
+                    ProblemCode.ALREADY_SUBSCRIBED, "Specify either topics or topic_pattern, not both.");
         }
         if (!listed && pattern.isEmpty()) {
             throw new RequestRefused(
                     ProblemCode.UNPROCESSABLE,
-                    "Give either topics or a topic_pattern.",
+                    "Specify either topics or topic_pattern.",
                     "A list (of Topics type) or a topic_pattern must be specified.");
         }
         if (topics.isEmpty() && pattern.isEmpty()) {
@@ -298,9 +299,9 @@ public final class ConsumerResource {
         if (!Accepted.allows(request, format)) {
             throw new RequestRefused(
                     ProblemCode.FORMAT_MISMATCH,
-                    "Consumer '" + consumer.name + "' was made with the format " + format.lowerName()
-                            + " and Accept wants '" + request.header("accept") + "'. Accept " + format.mediaType()
-                            + ", or make a consumer with the other format.");
+                    "Consumer '" + consumer.name + "' was created with format " + format.lowerName()
+                            + ", but the Accept header requests '" + request.header("accept") + "'. Set Accept to "
+                            + format.mediaType() + ", or create a consumer with the requested format.");
         }
     }
 

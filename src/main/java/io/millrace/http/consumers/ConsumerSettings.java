@@ -58,10 +58,10 @@ record ConsumerSettings(
     static ConsumerSettings read(JsonFields body) {
         Optional<String> name = body.text("name");
         name.filter(text -> text.isEmpty() || text.length() > MAX_NAME_CHARS).ifPresent(text -> {
-            throw bad("name must have 1 to " + MAX_NAME_CHARS + " characters.");
+            throw bad("name must be 1 to " + MAX_NAME_CHARS + " characters long.");
         });
         body.text("type").filter(type -> !type.equals("consumer")).ifPresent(type -> {
-            throw bad("The type '" + type + "' is not known: there are consumer and share.");
+            throw bad("Unknown consumer type '" + type + "'. Valid values: consumer, share.");
         });
         body.text("id"); // Told the proxies of a cluster apart; names are enough where any node serves any consumer.
         ConsumerSettings settings = new ConsumerSettings(
@@ -84,8 +84,8 @@ record ConsumerSettings(
         return EmbeddedFormat.find(name.toLowerCase(Locale.ROOT))
                 .orElseThrow(() -> new RequestRefused(
                         ProblemCode.UNPROCESSABLE,
-                        "Invalid format type. '" + name
-                                + "' is not known; there are json, binary, text, avro, protobuf and jsonschema.",
+                        "Invalid format type. Unknown format '" + name
+                                + "'. Valid values: json, binary, text, avro, protobuf, jsonschema.",
                         "Invalid format type."));
     }
 

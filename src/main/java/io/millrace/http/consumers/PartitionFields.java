@@ -58,9 +58,11 @@ final class PartitionFields {
                 .seenBy(rights.access())
                 .topic(name)
                 .orElseThrow(
-                        () -> new RequestRefused(ProblemCode.TOPIC_NOT_FOUND, "There is no topic '" + name + "'."));
+                        () -> new RequestRefused(ProblemCode.TOPIC_NOT_FOUND, "Topic '" + name + "' does not exist."));
         if (partition >= topic.partitions().size()) {
-            throw new RequestRefused(ProblemCode.PARTITION_NOT_FOUND, name + " has no partition " + partition + ".");
+            throw new RequestRefused(
+                    ProblemCode.PARTITION_NOT_FOUND,
+                    "Partition " + partition + " of topic '" + name + "' does not exist.");
         }
         return new TopicIdPartition(topic.id(), name, partition);
     }

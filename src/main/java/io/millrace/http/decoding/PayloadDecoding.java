@@ -97,9 +97,9 @@ public final class PayloadDecoding {
         Future<Optional<ParsedSchema>> found = tag instanceof SchemaTag.Id named
                 ? schemas.find(named.id())
                 : schemas.find(((SchemaTag.Guid) tag).guid());
-        return found.map(schema -> new Answer(schema, "There is no schema of " + tag + " in the registry."))
+        return found.map(schema -> new Answer(schema, "The schema with " + tag + " was not found in the registry."))
                 .otherwise(failure -> new Answer(
-                        Optional.empty(), "The schema of " + tag + " could not be read: " + failure.getMessage()))
+                        Optional.empty(), "Failed to read the schema with " + tag + ": " + failure.getMessage()))
                 .map(answer -> {
                     answers.put(tag, answer);
                     return null;

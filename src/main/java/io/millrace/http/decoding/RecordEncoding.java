@@ -85,7 +85,7 @@ public final class RecordEncoding {
                 throw new RequestRefused(
                         ProblemCode.BAD_RECORD,
                         "Subject " + subject
-                                + " has no schema to encode by. Register one, or send its text as value_schema.");
+                                + " has no schema to encode the records with. Register a schema, or send one in value_schema.");
             }
             return latest.map(RecordEncoding::chosen);
         });
@@ -100,7 +100,8 @@ public final class RecordEncoding {
                 .map(found -> new Chosen(
                         id,
                         found.orElseThrow(() -> new RequestRefused(
-                                ProblemCode.BAD_RECORD, "There is no schema of id " + id + " in the registry."))));
+                                ProblemCode.BAD_RECORD,
+                                "The schema with ID " + id + " was not found in the registry."))));
     }
 
     private static SchemaType type(EmbeddedFormat format) {

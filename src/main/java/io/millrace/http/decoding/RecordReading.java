@@ -57,9 +57,9 @@ public final class RecordReading {
         if (problem.isPresent()) {
             throw new RequestRefused(
                     ProblemCode.FORMAT_MISMATCH,
-                    "A record of " + record.topic() + "-" + record.partition() + " at offset " + record.offset()
-                            + " cannot be decoded: " + problem.get() + " Read it in the format binary ("
-                            + EmbeddedFormat.BINARY.mediaType() + "), or go on behind it.");
+                    "Failed to decode the record at offset " + record.offset() + " of " + record.topic() + "-"
+                            + record.partition() + ": " + problem.get() + " Read it in binary format ("
+                            + EmbeddedFormat.BINARY.mediaType() + "), or seek past it.");
         }
         return decoded.schema().isEmpty() ? plain(payload) : decoded.shown();
     }

@@ -42,20 +42,20 @@ public record SchemaFields(Choice key, Choice value) {
             return new SchemaFields(key, value);
         } catch (IOException malformed) {
             throw new RequestRefused(
-                    ProblemCode.BAD_JSON, "The records are not JSON: " + JsonComplaint.of(malformed) + ".");
+                    ProblemCode.BAD_JSON, "The records are not valid JSON: " + JsonComplaint.of(malformed) + ".");
         }
     }
 
     private static int id(JsonParser parser, String field) throws IOException {
         if (parser.currentToken() != JsonToken.VALUE_NUMBER_INT) {
-            throw new RequestRefused(ProblemCode.BAD_RECORD, field + " must be the number of a schema.");
+            throw new RequestRefused(ProblemCode.BAD_RECORD, field + " must be a numeric schema ID.");
         }
         return parser.getIntValue();
     }
 
     private static String text(JsonParser parser, String field) throws IOException {
         if (parser.currentToken() != JsonToken.VALUE_STRING) {
-            throw new RequestRefused(ProblemCode.BAD_RECORD, field + " must be the text of a schema, as a string.");
+            throw new RequestRefused(ProblemCode.BAD_RECORD, field + " must be a string that contains the schema.");
         }
         return parser.getText();
     }

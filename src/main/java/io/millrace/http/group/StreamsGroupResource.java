@@ -86,7 +86,9 @@ public final class StreamsGroupResource {
         JsonArray problems = new JsonArray();
         group.problems()
                 .forEach(problem -> problems.add(
-                        seesAll ? problem.detail() : "Something is wrong with topics that you may not see."));
+                        seesAll
+                                ? problem.detail()
+                                : "There is a problem with topics that you are not authorized to describe."));
         JsonArray moves = new JsonArray();
         group.moves().forEach(move -> moves.add(json(move)));
         return new JsonObject()

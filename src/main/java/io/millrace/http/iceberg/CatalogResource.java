@@ -183,7 +183,7 @@ public final class CatalogResource {
         return tables.leader(request.pathParameter("table"))
                 .map(Future::succeededFuture)
                 .orElseGet(() -> Future.failedFuture(new RequestRefused(
-                        ProblemCode.NO_COORDINATOR, "Nobody coordinates the table at the moment. Try again shortly.")));
+                        ProblemCode.NO_COORDINATOR, "The table coordinator is not available. Retry shortly.")));
     }
 
     private Future<ApiReply> loadHere(ApiRequest request, boolean isRejected) {
@@ -242,8 +242,9 @@ public final class CatalogResource {
                         .isPresent()) {
             throw new RequestRefused(
                     ProblemCode.ILLEGAL_STATE,
-                    "The table " + name + " still has the rows of an earlier topic of that name, which was deleted."
-                            + " To have those of the new one instead: millrace table drop " + name);
+                    "Table " + name
+                            + " still contains the rows of a deleted topic with the same name. To replace them with the"
+                            + " records of the new topic, run: millrace table drop " + name);
         }
     }
 
@@ -251,10 +252,10 @@ public final class CatalogResource {
         String topic = meant.topic();
         return new Problem(
                 ProblemCode.TABLE_NOT_FOUND,
-                "There is no table '" + request.pathParameter("table") + "'."
+                "Table '" + request.pathParameter("table") + "' does not exist."
                         + (cluster.image().topic(topic).isPresent()
                                         && request.rights().seeTopic(topic)
-                                ? " The topic is there; to make it a table: millrace topic alter " + topic
+                                ? " The topic exists. To enable its table, run: millrace topic alter " + topic
                                         + " -c table.enable=true"
                                 : ""));
     }

@@ -27,7 +27,8 @@ final class FileErrors {
             problem = refused.problem();
         } else {
             log.error("{} {} failed", request.method(), request.path(), failure);
-            problem = new Problem(ProblemCode.INTERNAL, "The node failed on this request: its log says why.");
+            problem = new Problem(
+                    ProblemCode.INTERNAL, "The request failed with an internal error. See the broker log for details.");
         }
         response.setStatusCode(problem.code().status());
         if (request.method().equals(HttpMethod.HEAD)) {

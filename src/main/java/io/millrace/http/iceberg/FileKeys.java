@@ -54,13 +54,13 @@ final class FileKeys {
     Verdict check(String name, String topic, String table, String host, long nowMs) {
         Matcher matcher = NAME.matcher(name);
         if (!matcher.matches() || !matcher.group(1).equals(table.replace("-", ""))) {
-            return Verdict.refused("The key " + name + " does not open this table.");
+            return Verdict.refused("Access key " + name + " is not valid for this table.");
         }
         return Long.parseLong(matcher.group(2), 16) * 1_000 < nowMs
-                ? Verdict.refused("The key has ended. Load the table again: each load brings a new one.")
+                ? Verdict.refused("The access key has expired. Reload the table to get a new key.")
                 : holder(matcher.group(3), host)
                         .map(holder -> new Verdict(Optional.of(holder), secret(name, topic)))
-                        .orElseGet(() -> Verdict.refused("The key " + name + " was not given out here."));
+                        .orElseGet(() -> Verdict.refused("Access key " + name + " was not issued by this cluster."));
     }
 
     private static Optional<Caller> holder(String text, String host) {
@@ -96,7 +96,7 @@ final class FileKeys {
             mac.init(new SecretKeySpec(key, MAC));
             return mac.doFinal(text.getBytes(UTF_8));
         } catch (GeneralSecurityException missing) {
-            throw new IllegalStateException("every Java has " + MAC, missing);
+            throw new IllegalStateException(MAC + " is not available in this JVM", missing);
         }
     }
 }

@@ -100,7 +100,7 @@ public final class FileResource {
     private static FileSource found(ApiReply reply) {
         if (reply.status() == ProblemCode.NOT_ALLOWED.status()) {
             throw new RequestRefused(
-                    ProblemCode.NOT_ALLOWED, "The key does not cover the schemas of the table. Load the table again.");
+                    ProblemCode.NOT_ALLOWED, "The access key does not cover the table's schemas. Reload the table.");
         }
         if (reply.status() != 200) {
             throw reply.status() == ProblemCode.TABLE_NOT_FOUND.status()
@@ -113,14 +113,14 @@ public final class FileResource {
 
     private static RequestRefused missing(String file) {
         return new RequestRefused(
-                ProblemCode.TABLE_NOT_FOUND, "There is no file " + file + ", or no more. Load the table again.");
+                ProblemCode.TABLE_NOT_FOUND, "File " + file + " does not exist or has been deleted. Reload the table.");
     }
 
     private Future<Integer> coordinator(ApiRequest request) {
         return tables.leader(request.pathParameter("topic"))
                 .map(Future::succeededFuture)
                 .orElseGet(() -> Future.failedFuture(new RequestRefused(
-                        ProblemCode.NO_COORDINATOR, "Nobody coordinates the table at the moment. Try again shortly.")));
+                        ProblemCode.NO_COORDINATOR, "The table coordinator is not available. Retry shortly.")));
     }
 
     private Future<ApiReply> metadataHere(ApiRequest request) {

@@ -73,7 +73,7 @@ record SignedRequest(HttpServerRequest request, String keyId, String scope, Stri
         try {
             return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(text.getBytes(UTF_8)));
         } catch (GeneralSecurityException missing) {
-            throw new IllegalStateException("every Java has SHA-256", missing);
+            throw new IllegalStateException("SHA-256 is not available in this JVM", missing);
         }
     }
 }

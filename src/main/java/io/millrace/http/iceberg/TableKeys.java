@@ -75,15 +75,15 @@ public final class TableKeys {
     Future<Rights> require(HttpServerRequest request, String topic, String table) {
         return secret.get().map(shared -> {
             SignedRequest signed = SignedRequest.of(request)
-                    .orElseThrow(
-                            () -> refused(
-                                    "Files of tables are given to who signs with the key that the catalog gives when the table is loaded."));
+                    .orElseThrow(() -> refused(
+                            "Requests for table files must be signed with the access key that the catalog returns when"
+                                    + " the table is loaded."));
             String host = request.remoteAddress().hostAddress();
             Verdict verdict = new FileKeys(shared).check(signed.keyId(), topic, table, host, clock.nowMs());
             Caller holder = verdict.holder().orElseThrow(() -> refused(verdict.text()));
             if (!signed.isSignedWith(verdict.text())) {
-                throw refused(
-                        "The signature is not that of the key. A proxy in between may have changed the request: it must keep the header Host.");
+                throw refused("The signature does not match the access key. If the request passes through a proxy, the"
+                        + " proxy must preserve the Host header.");
             }
             Rights rights = Rights.of(holder, control);
             rights.require(reading(topic));

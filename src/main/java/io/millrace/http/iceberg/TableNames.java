@@ -74,8 +74,8 @@ final class TableNames {
         if (!NAMESPACES.contains(name)) {
             throw new RequestRefused(
                     otherwise,
-                    "There is no namespace '" + name + "'. All tables are in '" + TOPICS
-                            + "', and records that did not fit into them in '" + REJECTED + "'.");
+                    "Namespace '" + name + "' does not exist. Tables are in '" + TOPICS
+                            + "', and their rejected records are in '" + REJECTED + "'.");
         }
         return name;
     }

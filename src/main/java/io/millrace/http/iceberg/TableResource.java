@@ -124,9 +124,9 @@ public final class TableResource {
         return new RequestRefused(
                 ProblemCode.TABLE_NOT_FOUND,
                 cluster.image().topic(name).isPresent()
-                        ? "The topic " + name + " is no table. To make it one: millrace topic alter " + name
+                        ? "Topic " + name + " has no table. To enable it, run: millrace topic alter " + name
                                 + " -c table.enable=true"
-                        : "There is no table '" + name + "'.");
+                        : "Table '" + name + "' does not exist.");
     }
 
     private Future<ApiReply> view(TopicTable table, ApiRequest request) {
@@ -141,7 +141,7 @@ public final class TableResource {
                 .topic(table.topic())
                 .orElseThrow(() -> new RequestRefused(
                         ProblemCode.TOPIC_NOT_FOUND,
-                        "The topic " + table.head().name() + " is gone, and its records with it."));
+                        "Topic " + table.head().name() + " and its records have been deleted."));
         long before = rejected(table);
         Promise<ApiReply> answer = Promise.promise();
         JsonObject reply = new JsonObject().put("rejected_before", before);

@@ -38,9 +38,10 @@ public final class TableSchemaAccess {
             if (!isAllowed) {
                 throw new RequestRefused(
                         ProblemCode.NOT_ALLOWED,
-                        rights.caller().principal() + " may not read the table "
+                        rights.caller().principal() + " is not authorized to read table "
                                 + table.head().name()
-                                + ": it has columns from a schema whose subject this user may not DESCRIBE. Grant DESCRIBE on the topic named like that subject.");
+                                + ": it has columns from a schema whose subject requires the DESCRIBE permission. Grant"
+                                + " DESCRIBE on the topic that corresponds to that subject.");
             }
             return table;
         });

@@ -82,9 +82,9 @@ final class TableView {
         return columns.columns().stream()
                 .filter(column -> hasFields && column.sources().contains("value"))
                 .findFirst()
-                .map(
-                        column -> "Records without a schema ID are in the column " + column.name()
-                                + ", and their other columns are null. To read new ones with a schema, set value.schema.subject on the topic.")
+                .map(column -> "Records without a schema ID are stored in column " + column.name()
+                        + ", and their other columns are null. To decode new records with a schema, set"
+                        + " value.schema.subject on the topic.")
                 .orElse("");
     }
 

@@ -40,13 +40,15 @@ record Destination(Kind kind, String topic) {
         if ((kind == Kind.TOPIC) == topic.isEmpty()) {
             throw new RequestRefused(
                     ProblemCode.UNPROCESSABLE,
-                    "A topic belongs to \"to\":\"topic\", as in {\"to\":\"topic\",\"topic\":\"orders-again\"}.");
+                    "The field 'topic' and \"to\":\"topic\" must be used together, as in"
+                            + " {\"to\":\"topic\",\"topic\":\"orders-again\"}.");
         }
         return new Destination(kind, topic);
     }
 
     private static RequestRefused unknown(String to) {
         return new RequestRefused(
-                ProblemCode.UNPROCESSABLE, "to '" + to + "' is not known; there are auto, group, source and topic.");
+                ProblemCode.UNPROCESSABLE,
+                "Invalid value '" + to + "' for the field 'to'. Valid values: auto, group, source, topic.");
     }
 }

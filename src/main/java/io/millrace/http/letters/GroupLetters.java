@@ -117,14 +117,15 @@ final class GroupLetters {
         body.end();
         if (offsets.isEmpty() || offsets.size() > MAX_RECORDS || offsets.first() < 0) {
             throw new RequestRefused(
-                    ProblemCode.UNPROCESSABLE, "Give 1 to " + MAX_RECORDS + " offsets, none of them negative.");
+                    ProblemCode.UNPROCESSABLE, "Specify 1 to " + MAX_RECORDS + " non-negative offsets.");
         }
         DeadLetterConfig config = places.configOf(groupId);
         if (!config.wanted()) {
             throw new RequestRefused(
                     ProblemCode.ILLEGAL_STATE,
-                    "Group " + groupId + " has no dead-letter topic: set errors.deadletterqueue.topic.name with"
-                            + " kafka-configs --entity-type groups.");
+                    "Group " + groupId
+                            + " has no DLQ topic. Set errors.deadletterqueue.topic.name with kafka-configs --entity-type"
+                            + " groups.");
         }
         boolean dryRun = request.querySwitch("dry_run");
         return reads.span(topic, partition).compose(span -> {
@@ -132,8 +133,8 @@ final class GroupLetters {
             if (there.isEmpty()) {
                 throw new RequestRefused(
                         ProblemCode.OFFSET_OUT_OF_RANGE,
-                        "None of these offsets is there: " + topic.name() + "-" + partition + " has " + span.first()
-                                + " to " + (span.end() - 1) + ".");
+                        "None of the offsets is in the log: " + topic.name() + "-" + partition + " has offsets "
+                                + span.first() + " to " + (span.end() - 1) + ".");
             }
             Wish wish = new Wish(groupId, topic, partition, there, advance);
             Obituary obituary = new Obituary(groupId, wish.place(), DeadLetterReason.NACK, 0, member, error, 0);

@@ -51,7 +51,7 @@ final class LedgerGroup {
             if (reply.status() / 100 != 2) {
                 throw new RequestRefused(
                         ProblemCode.RETRIABLE,
-                        "The group " + LetterLedger.GROUP + " cannot keep what is settled: "
+                        "Failed to store the resolved DLQ records in group " + LetterLedger.GROUP + ": "
                                 + reply.body().toJsonObject().getString("detail"));
             }
             return null;
@@ -61,7 +61,7 @@ final class LedgerGroup {
     private Future<ApiReply> shareHere(ApiRequest request) {
         TopicRegistration topic = cluster.image()
                 .topic(request.pathParameter("topic"))
-                .orElseThrow(() -> new RequestRefused(ProblemCode.TOPIC_NOT_FOUND, "The topic is gone."));
+                .orElseThrow(() -> new RequestRefused(ProblemCode.TOPIC_NOT_FOUND, "The topic has been deleted."));
         List<Integer> partitions =
                 IntStream.range(0, topic.partitions().size()).boxed().toList();
         SharedTopic shared = new SharedTopic(topic.id(), topic.name(), partitions);

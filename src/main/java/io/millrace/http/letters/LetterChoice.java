@@ -25,13 +25,14 @@ record LetterChoice(Map<Integer, TreeSet<Long>> chosen, String filter, boolean a
     /** What came back so often will come back again. */
     static final int TOO_OFTEN = 3;
 
+    private static final String RECORDS_FIELD = "letters";
     private static final int MAX_CHOSEN = 1_000;
     /** A redrive is kept beside a position, where there is room for 4,096 characters. */
     private static final int MAX_FILTER_CHARS = 1_500;
 
     static LetterChoice read(JsonFields body) {
         Map<Integer, TreeSet<Long>> chosen = new TreeMap<>();
-        List<JsonFields> letters = body.objects("letters");
+        List<JsonFields> letters = body.objects(RECORDS_FIELD);
         for (JsonFields letter : letters) {
             chosen.computeIfAbsent(
                             (int) letter.requiredNumber("partition", 0, Integer.MAX_VALUE),
@@ -44,17 +45,17 @@ record LetterChoice(Map<Integer, TreeSet<Long>> chosen, String filter, boolean a
         if ((letters.isEmpty() ? 0 : 1) + (filter.isEmpty() ? 0 : 1) + (all ? 1 : 0) != 1) {
             throw new RequestRefused(
                     ProblemCode.UNPROCESSABLE,
-                    "Say which letters: \"letters\":[{\"partition\":0,\"offset\":7}], \"filter\":\"headers['dlq.reason'] =="
-                            + " 'rejected'\", or \"all\":true.");
+                    "Select the DLQ records with \"" + RECORDS_FIELD + "\":[{\"partition\":0,\"offset\":7}],"
+                            + " \"filter\":\"headers['dlq.reason'] == 'rejected'\", or \"all\":true.");
         }
         if (filter.length() > MAX_FILTER_CHARS) {
             throw new RequestRefused(
                     ProblemCode.BAD_FILTER,
-                    "The filter has " + filter.length() + " characters and may have " + MAX_FILTER_CHARS + ".");
+                    "The filter is " + filter.length() + " characters long. The maximum is " + MAX_FILTER_CHARS + ".");
         }
         if (letters.size() > MAX_CHOSEN) {
             throw new RequestRefused(
-                    ProblemCode.UNPROCESSABLE, "Choose " + MAX_CHOSEN + " letters at most, or give a filter.");
+                    ProblemCode.UNPROCESSABLE, "Select at most " + MAX_CHOSEN + " DLQ records, or use a filter.");
         }
         return new LetterChoice(
                 chosen,
@@ -85,7 +86,7 @@ record LetterChoice(Map<Integer, TreeSet<Long>> chosen, String filter, boolean a
         if (compilation instanceof FilterCompilation.Faulty faulty) {
             throw new RequestRefused(
                     ProblemCode.BAD_FILTER,
-                    "The filter is not right at line " + faulty.line() + ", column " + faulty.column() + ": "
+                    "Invalid filter at line " + faulty.line() + ", column " + faulty.column() + ": "
                             + faulty.message());
         }
         return ((FilterCompilation.Compiled) compilation).filter();

@@ -82,7 +82,8 @@ final class LetterLedger {
                 throw new RequestRefused(
                         ProblemCode.ILLEGAL_STATE,
                         topic.name() + "-" + partition
-                                + " has too many open letters between settled ones: redrive or discard the oldest first.");
+                                + " has too many open DLQ records between resolved ones. Redrive or discard the oldest records"
+                                + " first.");
             }
             letters.settle(offset, redriven);
         }

@@ -160,7 +160,8 @@ final class LetterResource {
                         throw new RequestRefused(
                                 ProblemCode.ILLEGAL_STATE,
                                 failures.isEmpty()
-                                        ? "None of these letters is open: they were redriven or discarded, or are no letters."
+                                        ? "None of the selected records is open. They were already redriven or discarded, or are not"
+                                                + " DLQ records."
                                         : failures.get(0));
                     }
                     return new JsonObject()

@@ -44,7 +44,7 @@ final class LetterTopics {
         if (!topics.takesLetters(topic)) {
             throw new RequestRefused(
                     ProblemCode.ILLEGAL_STATE,
-                    "Topic " + name + " is not for dead letters: errors.deadletterqueue.group.enable is false.");
+                    "Topic " + name + " is not a DLQ topic: errors.deadletterqueue.group.enable is false.");
         }
         return topic;
     }
@@ -53,7 +53,8 @@ final class LetterTopics {
         return cluster.image()
                 .topic(name)
                 .orElseThrow(() -> new RequestRefused(
-                        ProblemCode.TOPIC_NOT_FOUND, "There is no topic '" + name + "'. GET /topics lists them."));
+                        ProblemCode.TOPIC_NOT_FOUND,
+                        "Topic '" + name + "' does not exist. Use GET /topics to list topics."));
     }
 
     /** Groups whose settings name a topic. */

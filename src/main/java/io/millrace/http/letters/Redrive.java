@@ -71,7 +71,7 @@ final class Redrive {
             Batch batch, List<Letter> letters, List<Letter> redriven, List<String> failures, List<Letter> copied) {
         Optional<TopicRegistration> topic = cluster.image().topic(batch.source().topic());
         if (topic.isEmpty()) {
-            failures.add("There is no topic " + batch.source().topic() + " any more.");
+            failures.add("Topic " + batch.source().topic() + " no longer exists.");
             return Future.succeededFuture();
         }
         SharePlace place = new SharePlace(topic.get().id(), batch.source().partition());
@@ -96,8 +96,8 @@ final class Redrive {
                     ? to.topic()
                     : letter.says().source().topic();
             if (letter.isPointer()) {
-                failures.add("The letter at " + letter.partition() + ":" + letter.offset()
-                        + " has no copy of its record, and can only go back to its group.");
+                failures.add("The DLQ record at " + letter.partition() + ":" + letter.offset()
+                        + " does not contain the original record, so it can only be redriven to its group.");
             } else {
                 byTopic.computeIfAbsent(target, name -> new ArrayList<>()).add(letter);
             }
@@ -107,7 +107,7 @@ final class Redrive {
                 .topic(name)
                 .ifPresentOrElse(
                         topic -> sent.add(send(topic, some, to, redriven, failures)),
-                        () -> failures.add("There is no topic " + name + ".")));
+                        () -> failures.add("Topic '" + name + "' does not exist.")));
         return Future.join(sent).mapEmpty();
     }
 

@@ -98,7 +98,10 @@ final class RedriveTasks {
         notes.all()
                 .onSuccess(tasks -> tasks.forEach((topic, task) -> {
                     if (task.isRunning() && !running.containsKey(topic.id())) {
-                        log.info("The redrive of {} goes on here, after {} letters", topic.name(), task.redriven());
+                        log.info(
+                                "Resuming the redrive of {} on this broker after {} records",
+                                topic.name(),
+                                task.redriven());
                         run(topic, task);
                     }
                 }));
@@ -116,7 +119,8 @@ final class RedriveTasks {
         if (running.containsKey(topic.id())) {
             throw new RequestRefused(
                     ProblemCode.ILLEGAL_STATE,
-                    "Letters of " + topic.name() + " are being redriven already: wait, or cancel that with DELETE.");
+                    "A redrive of " + topic.name()
+                            + " is already in progress. Wait for it to finish, or cancel it with DELETE.");
         }
         running.put(topic.id(), task);
         return notes.write(topic, task)
@@ -142,7 +146,7 @@ final class RedriveTasks {
         vertx.executeBlocking(choice::compiled)
                 .compose(filter -> walk(topic, task, choice, filter))
                 .onComplete(done -> end(topic, "done", ""), broken -> {
-                    log.warn("The redrive of {} has failed", topic.name(), broken);
+                    log.warn("The redrive of {} failed", topic.name(), broken);
                     end(topic, "failed", String.valueOf(broken.getMessage()));
                 });
     }
@@ -208,7 +212,8 @@ final class RedriveTasks {
         RedriveTask task = running.remove(topic.id());
         if (task != null && isHere() && cluster.image().topic(topic.id()).isPresent()) {
             notes.write(topic, task.end(how, why, clock.getAsLong()))
-                    .onFailure(unknown -> log.warn("The end of the redrive of {} is not kept", topic.name(), unknown));
+                    .onFailure(unknown ->
+                            log.warn("Failed to store the final state of the redrive of {}", topic.name(), unknown));
         }
     }
 }

@@ -73,7 +73,7 @@ public final class RecordMask {
                 throw new RequestRefused(
                         ProblemCode.BAD_FILTER,
                         "The field " + String.join(".", field)
-                                + " is hidden from you, so nothing can be found by it. Leave it out of the filter.");
+                                + " is masked for this user and cannot be searched. Remove it from the filter.");
             }
         }
     }

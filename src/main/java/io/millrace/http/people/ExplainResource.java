@@ -102,9 +102,10 @@ final class ExplainResource {
     private static String needed(ApiRequest request, String name) {
         return request.queryParameter(name)
                 .filter(value -> !value.isEmpty())
-                .orElseThrow(() -> new RequestRefused(
-                        ProblemCode.BAD_PARAMETER,
-                        "The parameter '" + name + "' is missing. Ask, for example, with principal=ann&operation=read"
-                                + "&resource_type=topic&resource_name=orders."));
+                .orElseThrow(
+                        () -> new RequestRefused(
+                                ProblemCode.BAD_PARAMETER,
+                                "The parameter '" + name
+                                        + "' is missing. Example: principal=ann&operation=read&resource_type=topic&resource_name=orders."));
     }
 }

@@ -20,7 +20,7 @@ final class PrivateWay {
                 ? Optional.empty()
                 : Optional.of(new Problem(
                         ProblemCode.NOT_PRIVATE,
-                        "Passwords are set over HTTPS, or on the node's own machine: here everybody on the way could read"
-                                + " them. HTTPS comes with http.tls=true."));
+                        "Passwords can only be set over HTTPS or from the broker's own host, because this connection"
+                                + " is not encrypted. Set http.tls=true to enable HTTPS."));
     }
 }

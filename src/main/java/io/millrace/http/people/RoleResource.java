@@ -90,13 +90,12 @@ final class RoleResource {
         body.end();
         refuseBlanks(role, members);
         if (members.isEmpty()) {
-            throw RuleWords.wrong("Name somebody who has the role: a role is whoever has it, and the rules for "
+            throw RuleWords.wrong("Specify at least one member. A role consists of its members and the ACLs for "
                     + Roles.principal(role) + ".");
         }
         if (!access.roles().of(role).isEmpty()) {
             throw new RequestRefused(
-                    ProblemCode.ROLE_EXISTS,
-                    "Somebody has the role '" + role + "' already. PATCH it to give it to more.");
+                    ProblemCode.ROLE_EXISTS, "Role '" + role + "' already exists. Use PATCH to add members.");
         }
         return alter(request, role, members, List.of())
                 .map(reply ->
@@ -182,7 +181,8 @@ final class RoleResource {
         AccessRules now = access.index();
         if (now.roles().of(role).isEmpty() && now.forRole(role).isEmpty()) {
             throw new RequestRefused(
-                    ProblemCode.ROLE_NOT_FOUND, "There is no role '" + role + "'. GET /admin/roles lists all.");
+                    ProblemCode.ROLE_NOT_FOUND,
+                    "Role '" + role + "' does not exist. Use GET /admin/roles to list roles.");
         }
         return role;
     }

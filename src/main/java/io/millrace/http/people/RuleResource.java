@@ -94,7 +94,7 @@ final class RuleResource {
         if (wanted.isEmpty() || wanted.size() > MAX_RULES) {
             throw new RequestRefused(
                     ProblemCode.UNPROCESSABLE,
-                    "One request makes 1 to " + MAX_RULES + " rules, and 'acls' has " + wanted.size() + ".");
+                    "A request can create 1 to " + MAX_RULES + " ACLs, but 'acls' contains " + wanted.size() + ".");
         }
         List<AccessRule> before = access.rules();
         Set<AccessRule> known = new HashSet<>(before);
@@ -120,7 +120,8 @@ final class RuleResource {
         if (filter.takesEverything()) {
             throw new RequestRefused(
                     ProblemCode.BAD_PARAMETER,
-                    "This would remove every rule. Say which, for example with principal=ann or resource_name=orders.");
+                    "This request would delete all ACLs. Specify a filter, such as principal=ann or"
+                            + " resource_name=orders.");
         }
         List<AccessRule> before = access.rules();
         List<AccessRule> removed =
@@ -167,8 +168,8 @@ final class RuleResource {
     static RequestRefused withoutControl() {
         return new RequestRefused(
                 ProblemCode.NO_ACCESS_CONTROL,
-                "This node has no access control: everybody may do everything. Name who may make rules and switch it on, on"
-                        + " every node: super.users=User:NAME and"
+                "No authorizer is configured on this broker, so all operations are allowed. To enable ACLs,"
+                        + " set a super user and the authorizer on every broker: super.users=User:NAME and"
                         + " authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer.");
     }
 }

@@ -87,16 +87,18 @@ final class RuleWords {
 
     private static void check(ResourceKind kind, String name, Operation operation, String host) {
         if (name.isEmpty()) {
-            throw wrong("The resource_name is empty. Use * for every name.");
+            throw wrong("resource_name must not be empty. Use * to match all names.");
         }
         if (kind == ResourceKind.CLUSTER && !name.equals(ResourcePattern.CLUSTER_NAME)) {
-            throw wrong("The cluster is called " + ResourcePattern.CLUSTER_NAME + ", not '" + name + "'.");
+            throw wrong("The cluster resource name must be " + ResourcePattern.CLUSTER_NAME + ", not '" + name + "'.");
         }
         if (operation != Operation.ALL && (kind.operations() & operation.bit()) == 0) {
-            throw wrong("Nobody can " + operation + " a " + kind + ". There are: " + operationsOf(kind) + ", ALL.");
+            throw wrong("Operation " + operation + " does not apply to resource type " + kind + ". Valid operations: "
+                    + operationsOf(kind) + ", ALL.");
         }
         if (host.isBlank() || (host.contains("/") && !AddressRange.isValid(host))) {
-            throw wrong("'" + host + "' is no address, no range such as 10.0.0.0/8, and not * for everywhere.");
+            throw wrong("Invalid host '" + host
+                    + "'. Use an IP address, a CIDR range such as 10.0.0.0/8, or * for all hosts.");
         }
     }
 
@@ -115,7 +117,8 @@ final class RuleWords {
     static String principal(String who) {
         int colon = who.indexOf(':');
         if (who.isBlank() || colon == 0) {
-            throw wrong("'" + who + "' names nobody. Use a name such as ann, or a type and a name such as User:ann.");
+            throw wrong(
+                    "Invalid principal '" + who + "'. Use a name such as ann, or a type and a name such as User:ann.");
         }
         return PrincipalWords.read(who);
     }
@@ -133,7 +136,7 @@ final class RuleWords {
     static String word(String field, String given, String... known) {
         String name = given.strip().replace('-', '_').toUpperCase(Locale.ROOT);
         if (!List.of(known).contains(name)) {
-            throw wrong("There is no " + field + " '" + given + "'. There are: " + String.join(", ", known) + ".");
+            throw wrong("Unknown " + field + " '" + given + "'. Valid values: " + String.join(", ", known) + ".");
         }
         return name;
     }

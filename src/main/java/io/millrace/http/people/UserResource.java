@@ -97,8 +97,8 @@ final class UserResource {
     private @Nullable String advice() {
         return people.open().isEmpty()
                 ? null
-                : "Clients get in without a login by " + String.join(", ", people.open())
-                        + ". A SASL_SSL listener asks for one, HTTP does with http.login=true.";
+                : "Clients can connect without authentication through " + String.join(", ", people.open())
+                        + ". To require authentication, use a SASL_SSL listener, and set http.login=true for HTTP.";
     }
 
     private static JsonArray mechanisms(List<ScramCredential> credentials) {
@@ -122,7 +122,8 @@ final class UserResource {
         if (name.isBlank() || name.length() > MAX_NAME || name.chars().anyMatch(Character::isISOControl)) {
             throw new RequestRefused(
                     ProblemCode.UNPROCESSABLE,
-                    "The name of a user has 1 to " + MAX_NAME + " characters, and none that cannot be seen.");
+                    "A username must be 1 to " + MAX_NAME
+                            + " characters long and must not contain non-printable characters.");
         }
         Blanks.complaint(name).ifPresent(why -> {
             throw new RequestRefused(ProblemCode.UNPROCESSABLE, why);
@@ -130,7 +131,8 @@ final class UserResource {
         if (!users.users().of(name).isEmpty()) {
             throw new RequestRefused(
                     ProblemCode.USER_EXISTS,
-                    "There is a user '" + name + "' already. A new password leaves the rules.");
+                    "User '" + name
+                            + "' already exists. You can change the password without affecting the user's ACLs.");
         }
         return request.querySwitch("dry_run")
                 ? Future.succeededFuture(ApiReply.json(new JsonObject().put("name", name)))
@@ -150,7 +152,8 @@ final class UserResource {
         Optional<String> password = body.text("password");
         if (password.filter(String::isEmpty).isPresent()) {
             throw new RequestRefused(
-                    ProblemCode.UNPROCESSABLE, "The password is empty. Leave the field out to have one made.");
+                    ProblemCode.UNPROCESSABLE,
+                    "The password must not be empty. Omit the field to generate a password.");
         }
         return password.map(Secret::of);
     }
@@ -223,7 +226,8 @@ final class UserResource {
         String user = request.pathParameter("user");
         if (users.users().of(user).isEmpty()) {
             throw new RequestRefused(
-                    ProblemCode.USER_NOT_FOUND, "There is no user '" + user + "'. GET /admin/users lists all.");
+                    ProblemCode.USER_NOT_FOUND,
+                    "User '" + user + "' does not exist. Use GET /admin/users to list users.");
         }
         return user;
     }

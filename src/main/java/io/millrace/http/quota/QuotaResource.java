@@ -183,7 +183,7 @@ public final class QuotaResource {
                 .orElseThrow(() -> new RequestRefused(
                         ProblemCode.UNPROCESSABLE,
                         kind + " must be a number, not '" + text + "'."
-                                + (kind.endsWith("_byte_rate") ? " Such as 1000000, or 1MB." : "")));
+                                + (kind.endsWith("_byte_rate") ? " Examples: 1000000, 1MB." : "")));
     }
 
     private static Optional<Double> number(String text) {

@@ -60,7 +60,7 @@ public final class BatchUnpacking {
         } catch (CorruptRecordException corrupt) {
             throw new RequestRefused(
                     ProblemCode.BROKER_ERROR,
-                    topic + "-" + partition + " has a batch at offset " + nextOffset + " that cannot be read: "
+                    "Failed to read the batch at offset " + nextOffset + " of " + topic + "-" + partition + ": "
                             + corrupt.getMessage());
         }
     }

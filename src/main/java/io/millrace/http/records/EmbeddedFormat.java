@@ -51,8 +51,8 @@ public enum EmbeddedFormat {
         return find(name)
                 .orElseThrow(() -> new RequestRefused(
                         ProblemCode.BAD_PARAMETER,
-                        "format '" + name
-                                + "' is not known; there are json, binary, text, avro, protobuf and jsonschema."));
+                        "Unknown format '" + name
+                                + "'. Valid values: json, binary, text, avro, protobuf, jsonschema."));
     }
 
     /** The format of records in a body; plain JSON means {@link #JSON}. */
@@ -67,7 +67,7 @@ public enum EmbeddedFormat {
         }
         throw new RequestRefused(
                 ProblemCode.UNSUPPORTED_MEDIA_TYPE,
-                "Records cannot be sent as '" + mediaType + "', but as " + mediaTypes() + ".");
+                "Records cannot be sent as '" + mediaType + "'. Use " + mediaTypes() + ".");
     }
 
     /** All media types, for a sentence. */

@@ -48,9 +48,10 @@ public final class RecordParser {
     public static List<IncomingRecord> records(byte[] body, EmbeddedFormat format, boolean valuesNeeded) {
         try (JsonParser parser = JSON.createParser(body)) {
             if (parser.nextToken() == null) {
-                throw new RequestRefused(ProblemCode.UNPROCESSABLE, "The body is empty: there are no records in it.");
+                throw new RequestRefused(
+                        ProblemCode.UNPROCESSABLE, "The request body is empty. It must contain records.");
             }
-            expect(parser, parser.currentToken(), JsonToken.START_OBJECT, "the body", 1);
+            expect(parser, parser.currentToken(), JsonToken.START_OBJECT, "the request body", 1);
             List<IncomingRecord> records = new ArrayList<>();
             while (parser.nextToken() == JsonToken.FIELD_NAME) {
                 if (parser.currentName().equals("records")) {
@@ -60,12 +61,12 @@ public final class RecordParser {
                     parser.nextToken(); // SchemaFields reads them.
                     parser.skipChildren();
                 } else if (!SCHEMAS.contains(parser.currentName()) || parser.nextToken() != JsonToken.VALUE_NULL) {
-                    throw unknown(parser, "the body", "records");
+                    throw unknown(parser, "the request body", "records");
                 }
             }
             end(parser, 1);
             if (records.isEmpty()) {
-                throw new RequestRefused(ProblemCode.UNPROCESSABLE, "There are no records in the body.");
+                throw new RequestRefused(ProblemCode.UNPROCESSABLE, "The request body contains no records.");
             }
             return records;
         } catch (IOException malformed) {
@@ -80,7 +81,7 @@ public final class RecordParser {
             if (records.size() == MAX_RECORDS) {
                 throw new RequestRefused(
                         ProblemCode.BODY_TOO_LARGE,
-                        "There are more than " + MAX_RECORDS + " records in the body. Send them as lines of JSON.");
+                        "The request body contains more than " + MAX_RECORDS + " records. Send them as NDJSON.");
             }
             try {
                 records.add(record(parser, body, 0, format, valuesNeeded, 1));
@@ -145,7 +146,7 @@ public final class RecordParser {
         if (!valued) {
             throw new RequestRefused(
                     ProblemCode.BAD_REQUEST,
-                    "A record has no value. Give null if that is meant.",
+                    "A record has no 'value' field. To send a null value, set it to null.",
                     "Instance does not have required property \"value\"");
         }
         return new IncomingRecord(partition, timestampMs, key, value, headers);
@@ -173,8 +174,8 @@ public final class RecordParser {
         if (parser.currentToken() != JsonToken.VALUE_STRING) {
             throw new RequestRefused(
                     ProblemCode.BAD_RECORD,
-                    "The " + field + " of a record in the format " + format.lowerName()
-                            + " must be a string; use the format json for other values.",
+                    "In " + format.lowerName() + " format, the record " + field
+                            + " must be a string. Use json format for other types.",
                     "Because the embedded format is '" + format.lowerName() + "', the " + field + " must be a string");
         }
         String text = parser.getText();
@@ -216,13 +217,13 @@ public final class RecordParser {
             JsonToken token = parser.nextToken();
             switch (field) {
                 case "key" -> {
-                    expect(parser, token, JsonToken.VALUE_STRING, "the key of a header", firstLine);
+                    expect(parser, token, JsonToken.VALUE_STRING, "a header key", firstLine);
                     key = parser.getText();
                 }
                 case "value" -> {
                     if (token != JsonToken.VALUE_NULL) {
-                        expect(parser, token, JsonToken.VALUE_STRING, "the value of a header, in base64,", firstLine);
-                        value = ByteBuffer.wrap(base64(parser.getText(), "value of a header"));
+                        expect(parser, token, JsonToken.VALUE_STRING, "a base64-encoded header value", firstLine);
+                        value = ByteBuffer.wrap(base64(parser.getText(), "header value"));
                     }
                 }
                 default -> throw unknown(parser, "a header", "key, value");
@@ -239,7 +240,8 @@ public final class RecordParser {
             return Base64.getDecoder().decode(text);
         } catch (IllegalArgumentException wrong) {
             throw new RequestRefused(
-                    ProblemCode.BAD_BASE64, "The " + field + " is not base64: " + Quoted.ended(wrong.getMessage()));
+                    ProblemCode.BAD_BASE64,
+                    "The " + field + " is not valid base64: " + Quoted.ended(wrong.getMessage()));
         }
     }
 
@@ -252,7 +254,7 @@ public final class RecordParser {
             }
         }
         throw new RequestRefused(
-                ProblemCode.BAD_RECORD, "The " + field + " of a record must be a whole number from 0 to " + most + ".");
+                ProblemCode.BAD_RECORD, "The record " + field + " must be an integer between 0 and " + most + ".");
     }
 
     private static void expect(
@@ -265,7 +267,7 @@ public final class RecordParser {
             JsonLocation place = parser.currentTokenLocation();
             throw new RequestRefused(
                     ProblemCode.BAD_RECORD,
-                    "In line " + (firstLine + place.getLineNr() - 1) + ", column " + place.getColumnNr() + ": " + what
+                    "At line " + (firstLine + place.getLineNr() - 1) + ", column " + place.getColumnNr() + ": " + what
                             + " must be " + expected + ".");
         }
     }
@@ -275,7 +277,7 @@ public final class RecordParser {
             JsonLocation place = parser.currentTokenLocation();
             throw new RequestRefused(
                     ProblemCode.BAD_JSON,
-                    "There is something behind the end of the JSON (line " + (firstLine + place.getLineNr() - 1)
+                    "Unexpected content after the end of the JSON value (line " + (firstLine + place.getLineNr() - 1)
                             + ", column " + place.getColumnNr() + ").");
         }
     }
@@ -283,12 +285,12 @@ public final class RecordParser {
     private static RequestRefused unknown(JsonParser parser, String where, String known) throws IOException {
         return new RequestRefused(
                 ProblemCode.UNKNOWN_FIELD,
-                "There is no field '" + parser.currentName() + "' in " + where + ". There are: " + known + ".",
+                "Unknown field '" + parser.currentName() + "' in " + where + ". Valid fields: " + known + ".",
                 StrimziValidation.unknownProperty(parser.currentName()));
     }
 
     private static RequestRefused malformed(IOException failure, long firstLine) {
         return new RequestRefused(
-                ProblemCode.BAD_JSON, "The records are not JSON: " + JsonComplaint.of(failure, firstLine) + ".");
+                ProblemCode.BAD_JSON, "The records are not valid JSON: " + JsonComplaint.of(failure, firstLine) + ".");
     }
 }

@@ -63,7 +63,8 @@ public final class RecordProducer {
             if (partition >= topic.partitions().size()) {
                 batches.outcomes[index] = Outcome.refused(
                         Reason.UNKNOWN_TOPIC_OR_PARTITION,
-                        topic.name() + " has no partition " + partition + ", it has "
+                        "Partition " + partition + " of topic '" + topic.name()
+                                + "' does not exist. The partition count is "
                                 + topic.partitions().size() + ".");
             } else {
                 batches.add(index, partition, record, nowMs);

@@ -31,7 +31,7 @@ public final class RecordTexts {
         } catch (IOException malformed) {
             throw new RequestRefused(
                     ProblemCode.INTERNAL,
-                    "A node answered with records that are not JSON: " + JsonComplaint.of(malformed) + ".");
+                    "A broker returned records that are not valid JSON: " + JsonComplaint.of(malformed) + ".");
         }
     }
 }

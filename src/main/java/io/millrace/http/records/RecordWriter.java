@@ -113,7 +113,7 @@ public final class RecordWriter {
                     .decode(payload.duplicate())
                     .toString();
         } catch (CharacterCodingException notText) {
-            throw mismatch(record, "is not text in UTF-8");
+            throw mismatch(record, "is not valid UTF-8");
         }
     }
 
@@ -124,10 +124,10 @@ public final class RecordWriter {
             }
             parser.skipChildren();
             if (parser.nextToken() != null) {
-                throw mismatch(record, "is more than one JSON value");
+                throw mismatch(record, "contains more than one JSON value");
             }
         } catch (IOException notJson) {
-            throw mismatch(record, "is not JSON");
+            throw mismatch(record, "is not valid JSON");
         }
     }
 
@@ -135,8 +135,8 @@ public final class RecordWriter {
         String which = record.topic() + "-" + record.partition() + " at offset " + record.offset() + " " + what;
         return new RequestRefused(
                 ProblemCode.FORMAT_MISMATCH,
-                "The key or the value of " + which + ". Read it in the format binary ("
-                        + EmbeddedFormat.BINARY.mediaType() + "), or go on behind it.",
-                "Failed to decode: the key or the value of " + which);
+                "The key or value of " + which + ". Read it in binary format (" + EmbeddedFormat.BINARY.mediaType()
+                        + "), or seek past it.",
+                "Failed to decode: the key or value of " + which);
     }
 }

@@ -95,8 +95,8 @@ final class ChangeResource {
                 .map(Rulings::valueOf)
                 .map(found -> found.orElseThrow(() -> new RequestRefused(
                         ProblemCode.READ_ONLY,
-                        "This node is read-only over HTTP (http.read.only): subject " + subject
-                                + " does not have this schema, and cannot get it here.")))
+                        "The HTTP API of this broker is read-only (http.read.only). The schema is not registered"
+                                + " under subject " + subject + " and cannot be registered through this broker.")))
                 .compose(this::placed);
     }
 

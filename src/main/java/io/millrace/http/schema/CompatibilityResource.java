@@ -68,7 +68,7 @@ final class CompatibilityResource {
                 throw Missing.in(
                         view,
                         versions.latest().isEmpty() ? ProblemCode.SUBJECT_NOT_FOUND : ProblemCode.VERSION_NOT_FOUND,
-                        "There is no version " + number.get() + " of subject " + subject + ".");
+                        "Version " + number.get() + " of subject " + subject + " does not exist.");
             }
             return check(request, subject, version.stream().toList());
         });

@@ -13,6 +13,7 @@ final class Missing {
                 ? new RequestRefused(code, detail)
                 : new RequestRefused(
                         ProblemCode.NO_REGISTRY_LEADER,
-                        "Nobody leads _schemas at the moment, so this node does not know what is new. Try again shortly.");
+                        "_schemas currently has no leader, so this broker's view of the registry may be stale. Retry"
+                                + " shortly.");
     }
 }

@@ -62,7 +62,7 @@ final class RegistryLeader {
                         return Future.failedFuture(
                                 new RequestRefused(
                                         ProblemCode.REGISTRY_FORWARDING,
-                                        "The leader of the registry gave no answer. Look whether the change was made before you ask again."));
+                                        "The registry leader did not respond. Check whether the change was applied before you retry."));
                     }
                     return attempt.succeeded()
                             ? Future.succeededFuture(attempt.result())

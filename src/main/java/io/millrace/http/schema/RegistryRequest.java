@@ -39,9 +39,8 @@ final class RegistryRequest {
                 || subject.name().equals("__EMPTY")) {
             throw new RequestRefused(
                     ProblemCode.INVALID_SUBJECT,
-                    "'" + subject.name()
-                            + "' is no name of a subject: it must not be empty, a control character, __GLOBAL or"
-                            + " __EMPTY.");
+                    "Invalid subject name '" + subject.name()
+                            + "'. It must not be empty, contain control characters, or be __GLOBAL or __EMPTY.");
         }
         return subject;
     }
@@ -71,7 +70,8 @@ final class RegistryRequest {
             // Said below.
         }
         throw new RequestRefused(
-                ProblemCode.INVALID_VERSION, "'" + text + "' is no version: it must be a number from 1 on, or latest.");
+                ProblemCode.INVALID_VERSION,
+                "Invalid version '" + text + "'. It must be a positive integer or latest.");
     }
 
     /** An id in the path. */
@@ -81,7 +81,7 @@ final class RegistryRequest {
         } catch (NumberFormatException notANumber) {
             throw new RequestRefused(
                     ProblemCode.SCHEMA_NOT_FOUND,
-                    "'" + request.pathParameter("id") + "' is no id of a schema: it must be a number.");
+                    "Invalid schema ID '" + request.pathParameter("id") + "'. It must be a number.");
         }
     }
 
@@ -139,7 +139,8 @@ final class RegistryRequest {
                     : JsonTree.read(ByteBuffer.wrap(request.body().getBytes()));
         } catch (IllegalArgumentException malformed) {
             throw new RequestRefused(
-                    ProblemCode.BAD_JSON, "The body must be a JSON object: " + JsonComplaint.of(malformed) + ".");
+                    ProblemCode.BAD_JSON,
+                    "The request body must be a JSON object: " + JsonComplaint.of(malformed) + ".");
         }
     }
 
@@ -155,10 +156,10 @@ final class RegistryRequest {
     /** The schema in a body. */
     static SchemaContent content(Map<String, @Nullable Object> body) {
         if (!(body.get("schema") instanceof String text)) {
-            throw invalid("The field 'schema' must have the schema as a string.");
+            throw invalid("The field 'schema' must contain the schema as a string.");
         }
         if (text.isBlank()) {
-            throw invalid("The schema is empty: the text in the field 'schema' has nothing but blanks.");
+            throw invalid("The schema is empty: the field 'schema' contains only whitespace.");
         }
         try {
             return new SchemaContent(
@@ -170,7 +171,7 @@ final class RegistryRequest {
                     metadata(body),
                     ruleSet(body));
         } catch (IllegalArgumentException malformed) {
-            throw invalid("The references of the schema cannot be read: " + malformed.getMessage());
+            throw invalid("Invalid schema references: " + malformed.getMessage());
         }
     }
 

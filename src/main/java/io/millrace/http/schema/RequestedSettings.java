@@ -44,7 +44,7 @@ final class RequestedSettings {
         if (changes.isEmpty()) {
             throw new RequestRefused(
                     ProblemCode.INVALID_COMPATIBILITY,
-                    "The body says nothing: send {\"compatibility\": \"FULL\"}, for example.");
+                    "The request body contains no configs. Example: {\"compatibility\": \"FULL\"}.");
         }
         changes.replaceAll((setting, wanted) -> wanted == null ? null : checked(setting, wanted));
         return changes;
@@ -55,14 +55,14 @@ final class RequestedSettings {
             case RegistrySettings.COMPATIBILITY -> level(wanted.toString()).name();
             case "normalize" -> {
                 if (!(wanted instanceof Boolean)) {
-                    throw refused("The setting normalize must be true or false, not " + wanted + ".");
+                    throw refused("The config normalize must be true or false, not " + wanted + ".");
                 }
                 yield wanted;
             }
             case RegistrySettings.COMPATIBILITY_GROUP -> {
                 if (!(wanted instanceof String)) {
-                    throw refused("The setting " + setting + " must be the name of a property of metadata, not "
-                            + wanted + ".");
+                    throw refused(
+                            "The config " + setting + " must be the name of a metadata property, not " + wanted + ".");
                 }
                 yield wanted;
             }
@@ -75,24 +75,24 @@ final class RequestedSettings {
     private static Object usual(String setting, Object wanted) {
         String usual = USUAL.get(setting);
         if (usual == null) {
-            throw refused("There is no setting " + setting + ". There are: " + String.join(", ", FOLLOWED) + ".");
+            throw refused("Unknown config " + setting + ". Supported configs: " + String.join(", ", FOLLOWED) + ".");
         }
         if (!usual.equalsIgnoreCase(wanted.toString())) {
-            throw refused("This registry does not follow the setting " + setting + ", so it cannot be " + wanted
-                    + ": leave it out.");
+            throw refused("This registry does not support setting " + setting + " to " + wanted
+                    + ". Remove it from the request.");
         }
         return wanted;
     }
 
     private static RequestRefused refused(String detail) {
-        return new RequestRefused(ProblemCode.NOT_PERMITTED, detail + " Nothing was changed.");
+        return new RequestRefused(ProblemCode.NOT_PERMITTED, detail + " No changes were made.");
     }
 
     private static CompatibilityLevel level(String name) {
         return CompatibilityLevel.named(name)
                 .orElseThrow(() -> new RequestRefused(
                         ProblemCode.INVALID_COMPATIBILITY,
-                        "There is no compatibility level '" + name + "'. There are: "
+                        "Unknown compatibility level '" + name + "'. Valid values: "
                                 + Arrays.toString(CompatibilityLevel.values()) + "."));
     }
 }

@@ -33,7 +33,7 @@ final class SchemaAttachments {
         if (ruleSet != null) {
             for (String kind : List.of("migrationRules", "domainRules", "encodingRules")) {
                 String place = field + "." + kind;
-                list(place, ruleSet.get(kind)).forEach(rule -> object("each of " + place, rule));
+                list(place, ruleSet.get(kind)).forEach(rule -> object("each element of " + place, rule));
             }
         }
         return ruleSet;
@@ -54,7 +54,7 @@ final class SchemaAttachments {
         if (value instanceof List<?> list) {
             return list;
         }
-        throw invalid(place, "a list");
+        throw invalid(place, "an array");
     }
 
     private static RequestRefused invalid(String place, String shape) {

@@ -90,8 +90,8 @@ final class SchemaIdResource {
             if (chars > MAX_CHARS) {
                 throw new RequestRefused(
                         ProblemCode.REPLY_TOO_LARGE,
-                        "These " + page.size() + " schemas have " + chars + " characters together, and " + MAX_CHARS
-                                + " fit into an answer: ask for fewer at a time, with limit= and offset=.");
+                        "The " + page.size() + " schemas total " + chars + " characters, but a response is limited to "
+                                + MAX_CHARS + ". Use limit= and offset= to request fewer at a time.");
             }
             List<Future<JsonObject>> shown = page.stream()
                     .map(version -> schemas.content(version).map(content -> SchemaJson.version(version, content)))
@@ -149,7 +149,7 @@ final class SchemaIdResource {
                     List<SchemaVersion> found = meant(request, view.catalog(), id);
                     if (found.isEmpty()) {
                         throw Missing.in(
-                                view, ProblemCode.SCHEMA_NOT_FOUND, "There is no schema with the id " + id + ".");
+                                view, ProblemCode.SCHEMA_NOT_FOUND, "The schema with ID " + id + " does not exist.");
                     }
                     return answer.apply(found);
                 })
@@ -210,12 +210,13 @@ final class SchemaIdResource {
         try {
             guid = UUID.fromString(text);
         } catch (IllegalArgumentException malformed) {
-            throw new RequestRefused(ProblemCode.SCHEMA_NOT_FOUND, "'" + text + "' is no GUID of a schema.");
+            throw new RequestRefused(ProblemCode.SCHEMA_NOT_FOUND, "Invalid schema GUID '" + text + "'.");
         }
         return schemas.current().map(view -> {
             List<SchemaVersion> found = seen(request, view.catalog().withGuid(guid));
             if (found.isEmpty()) {
-                throw Missing.in(view, ProblemCode.SCHEMA_NOT_FOUND, "There is no schema with the GUID " + guid + ".");
+                throw Missing.in(
+                        view, ProblemCode.SCHEMA_NOT_FOUND, "The schema with GUID " + guid + " does not exist.");
             }
             return found;
         });

@@ -36,10 +36,10 @@ final class SeenReferences {
 
     /** What a parser says of a reference that leads nowhere. */
     private static String missing(String type, SchemaReference reference) {
-        return "The " + type + " schema cannot be used: there is no "
+        return "Invalid " + type + " schema: "
                 + (reference.version() == SchemaReference.LATEST ? "latest version" : "version " + reference.version())
-                + " of subject " + reference.subject() + ", which " + reference.name()
-                + " refers to; register it first.";
+                + " of subject " + reference.subject() + " not found for reference " + reference.name()
+                + ". Register it first.";
     }
 
     private static boolean isSeen(ApiRequest request, SubjectName subject) {

@@ -79,7 +79,8 @@ final class SettingResource {
                         view,
                         ProblemCode.NO_COMPATIBILITY,
                         "Subject " + scope
-                                + " has no compatibility level of its own: defaultToGlobal=true shows the one in force.");
+                                + " has no subject-level compatibility configured. Use defaultToGlobal=true to get the"
+                                + " effective level.");
             }
             JsonObject json = new JsonObject(settings.configInForce(scope));
             return SchemaJson.reply(json.put(
@@ -116,7 +117,8 @@ final class SettingResource {
                 throw Missing.in(
                         view,
                         ProblemCode.NO_MODE,
-                        "Subject " + scope + " has no mode of its own: defaultToGlobal=true shows the one in force.");
+                        "Subject " + scope
+                                + " has no subject-level mode configured. Use defaultToGlobal=true to get the effective mode.");
             }
             return reply(settings.modeInForce(scope));
         });
@@ -131,7 +133,7 @@ final class SettingResource {
         RegistryMode mode = RegistryMode.named(name)
                 .orElseThrow(() -> new RequestRefused(
                         ProblemCode.INVALID_MODE,
-                        "There is no mode '" + name + "'. There are: " + Arrays.toString(RegistryMode.values()) + "."));
+                        "Unknown mode '" + name + "'. Valid values: " + Arrays.toString(RegistryMode.values()) + "."));
         return schemas.submit(new SetMode(RegistryRequest.scope(request), mode, RegistryRequest.isOn(request, "force")))
                 .map(Rulings::valueOf)
                 .map(SettingResource::reply);

@@ -120,7 +120,7 @@ final class SubjectResource {
                     .compose(found -> shown(found.orElseThrow(() -> Missing.in(
                             view,
                             ProblemCode.SCHEMA_NOT_FOUND,
-                            "Subject " + subject + " has no version with this schema."))));
+                            "The schema is not registered under subject " + subject + "."))));
         });
     }
 
@@ -144,7 +144,7 @@ final class SubjectResource {
     private static SubjectVersions seen(RegistryView view, SubjectName subject, boolean deleted) {
         SubjectVersions versions = view.catalog().versions(subject);
         if (versions.newest(deleted).isEmpty()) {
-            throw Missing.in(view, ProblemCode.SUBJECT_NOT_FOUND, "There is no subject " + subject + ".");
+            throw Missing.in(view, ProblemCode.SUBJECT_NOT_FOUND, "Subject " + subject + " does not exist.");
         }
         return versions;
     }
@@ -161,7 +161,7 @@ final class SubjectResource {
                 .orElseThrow(() -> Missing.in(
                         view,
                         ProblemCode.VERSION_NOT_FOUND,
-                        "There is no version " + number.orElse(0) + " of subject " + subject + "."));
+                        "Version " + number.orElse(0) + " of subject " + subject + " does not exist."));
     }
 
     private Future<ApiReply> version(ApiRequest request) {
@@ -204,7 +204,9 @@ final class SubjectResource {
                     .filter(version -> version.properties().entrySet().containsAll(wanted.entrySet()))
                     .reduce((older, newer) -> newer)
                     .orElseThrow(() -> Missing.in(
-                            view, ProblemCode.SCHEMA_NOT_FOUND, "No version of " + subject + " has such metadata.")));
+                            view,
+                            ProblemCode.SCHEMA_NOT_FOUND,
+                            "No version of subject " + subject + " matches the specified metadata.")));
         });
     }
 }

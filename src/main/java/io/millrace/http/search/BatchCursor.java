@@ -105,8 +105,8 @@ final class BatchCursor implements CandidateRecord {
                 read(reader, filter, writer);
             }
         } catch (CorruptRecordException | UnreadableHeaders corrupt) {
-            unreadable = "The batch at offset " + batch.baseOffset() + " of partition " + partition
-                    + " cannot be read and was passed over: " + corrupt.getMessage();
+            unreadable = "Skipped the unreadable batch at offset " + batch.baseOffset() + " of partition " + partition
+                    + ": " + corrupt.getMessage();
             leaveBatch();
         }
     }
@@ -192,7 +192,7 @@ final class BatchCursor implements CandidateRecord {
 
     private RecordReader open(@Nullable RecordReader source) {
         if (source == null) {
-            throw new IllegalStateException("no record is being looked at");
+            throw new IllegalStateException("the cursor has no current record");
         }
         return source;
     }

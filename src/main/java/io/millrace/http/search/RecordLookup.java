@@ -68,12 +68,14 @@ public final class RecordLookup {
                 .seenBy(request.rights().access())
                 .topic(name)
                 .orElseThrow(() -> new RequestRefused(
-                        ProblemCode.TOPIC_NOT_FOUND, "There is no topic '" + name + "'. GET /topics lists them."));
+                        ProblemCode.TOPIC_NOT_FOUND,
+                        "Topic '" + name + "' does not exist. Use GET /topics to list topics."));
         int partition = request.pathNumber("partition", ProblemCode.PARTITION_NOT_FOUND);
         if (partition < 0 || partition >= topic.partitions().size()) {
             throw new RequestRefused(
                     ProblemCode.PARTITION_NOT_FOUND,
-                    name + " has the partitions 0 to " + (topic.partitions().size() - 1) + ".");
+                    "The partition does not exist. Topic '" + name + "' has partitions 0 to "
+                            + (topic.partitions().size() - 1) + ".");
         }
         long offset = offset(request);
         RecordView view = (request.queryParameter("max_bytes").isEmpty()
@@ -103,8 +105,8 @@ public final class RecordLookup {
                 if (bytes == 0) {
                     throw new RequestRefused(
                             ProblemCode.TIMED_OUT,
-                            "The record at offset " + read.offset() + " of " + read.topic() + "-" + read.partition()
-                                    + " does not come from the object store. Try again later.");
+                            "Timed out reading the record at offset " + read.offset() + " of " + read.topic() + "-"
+                                    + read.partition() + " from remote storage. Retry later.");
                 }
                 return read(read);
             });
@@ -140,7 +142,8 @@ public final class RecordLookup {
         } catch (NumberFormatException notANumber) {
             // Said below.
         }
-        throw new RequestRefused(ProblemCode.BAD_PARAMETER, "The offset '" + text + "' must be a number from 0 on.");
+        throw new RequestRefused(
+                ProblemCode.BAD_PARAMETER, "The offset '" + text + "' must be a non-negative integer.");
     }
 
     private ApiReply written(String where, Wanted wanted, Optional<RecordDecoding> decoding) {
@@ -163,15 +166,16 @@ public final class RecordLookup {
                 throw new RequestRefused(
                         ProblemCode.OFFSET_OUT_OF_RANGE,
                         step.unreadable()
-                                .orElse("There is no record at offset " + offset + " of " + where
-                                        + ": it was compacted away, is a marker of a transaction, or is yet to come."));
+                                .orElse(
+                                        "No record exists at offset " + offset + " of " + where
+                                                + ". It was removed by compaction, is a transaction marker, or has not been written yet."));
             }
             byte[] json = step.matches().get(0).json();
             if (json.length > MAX_REPLY_BYTES) {
                 throw new RequestRefused(
                         ProblemCode.REPLY_TOO_LARGE,
-                        "The record has " + json.length + " bytes as JSON, more than " + MAX_REPLY_BYTES
-                                + ": read it with a Kafka client.");
+                        "The record is " + json.length + " bytes as JSON, which exceeds the limit of " + MAX_REPLY_BYTES
+                                + ". Read it with a Kafka client.");
             }
             return ApiReply.of(200, ApiReply.JSON, Buffer.buffer(json));
         } finally {

@@ -278,7 +278,8 @@ final class Search {
         if (hopeless || (retries >= MAX_RETRIES && !request.follow())) {
             finish(
                     SearchProgress.FAILED,
-                    problem.map(Problem::detail).orElse("A partition could not be read on. Try again, or without it."));
+                    problem.map(Problem::detail)
+                            .orElse("Failed to read a partition. Retry the search, or exclude the partition."));
             return;
         }
         retries++;
@@ -294,8 +295,8 @@ final class Search {
 
     private void failUnexpectedly(Throwable failure) {
         busy = false;
-        log.error("{}: a search failed", request.topic().name(), failure);
-        finish(SearchProgress.FAILED, "The node failed on this search: its log says why.");
+        log.error("{}: search failed", request.topic().name(), failure);
+        finish(SearchProgress.FAILED, "The search failed with an internal error. See the broker log for details.");
     }
 
     private void tellIfChanged() {

@@ -31,7 +31,7 @@ record SearchPosition(SearchOrder order, long matches, Map<Integer, Long> offset
             // Said below.
         }
         throw new RequestRefused(
-                ProblemCode.BAD_PARAMETER, "Last-Event-ID '" + id + "' is not the id of an event of a search.");
+                ProblemCode.BAD_PARAMETER, "Last-Event-ID '" + id + "' is not a valid search event ID.");
     }
 
     private static SearchOrder order(String name) {

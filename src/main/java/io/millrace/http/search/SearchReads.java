@@ -119,7 +119,7 @@ final class SearchReads {
         return offsets.find(partition(walk), new OffsetQuery.EarliestReadable(walk.next()))
                 .map(Problems::valueOf)
                 .otherwise(walk.next())
-                .map(next -> new Gap(walk, next, sentence + " The search has passed them over."));
+                .map(next -> new Gap(walk, next, sentence + " The search skipped these records."));
     }
 
     private static Optional<Turn> turn(PartitionWalk walk, ReadPartition found) {

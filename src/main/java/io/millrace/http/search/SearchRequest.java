@@ -94,7 +94,7 @@ record SearchRequest(
         if (follow && (order == SearchOrder.NEWEST || export || query.contains("to"))) {
             throw new RequestRefused(
                     ProblemCode.BAD_PARAMETER,
-                    "follow=true goes with order=oldest, and without export and to: what is followed has no end.");
+                    "follow=true requires order=oldest and cannot be combined with export or to.");
         }
         TopicPlace from = query.contains("from")
                 ? TopicPlace.read("from", query.get("from"))
@@ -104,7 +104,8 @@ record SearchRequest(
         }
         Optional<SearchPosition> resumed = Optional.ofNullable(lastEventId).map(SearchPosition::read);
         if (resumed.isPresent() && resumed.get().order() != order) {
-            throw new RequestRefused(ProblemCode.BAD_PARAMETER, "Last-Event-ID is of a search in the other order.");
+            throw new RequestRefused(
+                    ProblemCode.BAD_PARAMETER, "Last-Event-ID belongs to a search in the opposite order.");
         }
         List<Integer> chosen = partitions(query.get("partitions"), topic);
         boolean whole = export || chosen.size() < topic.partitions().size();

@@ -107,7 +107,8 @@ public final class SearchResource {
                 .seenBy(rights.access())
                 .topic(name)
                 .orElseThrow(() -> new RequestRefused(
-                        ProblemCode.TOPIC_NOT_FOUND, "There is no topic '" + name + "'. GET /topics lists them."));
+                        ProblemCode.TOPIC_NOT_FOUND,
+                        "Topic '" + name + "' does not exist. Use GET /topics to list topics."));
     }
 
     private TopicRegistration writable(String name, Rights rights) {
@@ -228,7 +229,7 @@ public final class SearchResource {
             if (compilation instanceof FilterCompilation.Faulty faulty) {
                 throw new RequestRefused(
                         ProblemCode.BAD_FILTER,
-                        "The filter is not right at line " + faulty.line() + ", column " + faulty.column() + ": "
+                        "Invalid filter at line " + faulty.line() + ", column " + faulty.column() + ": "
                                 + faulty.message());
             }
             RecordFilter filter = ((FilterCompilation.Compiled) compilation).filter();
@@ -273,11 +274,13 @@ public final class SearchResource {
             return;
         }
         if (!(failure instanceof RequestRefused)) {
-            log.error("{}: a search could not begin", request.topic().name(), failure);
+            log.error("{}: failed to start a search", request.topic().name(), failure);
         }
         Problem problem = failure instanceof RequestRefused refused
                 ? refused.problem()
-                : new Problem(ProblemCode.INTERNAL, "The node failed on this search: its log says why.");
+                : new Problem(
+                        ProblemCode.INTERNAL,
+                        "The search failed with an internal error. See the broker log for details.");
         ApiReply reply = problem.toReply();
         response.setStatusCode(reply.status())
                 .putHeader("Content-Type", reply.mediaType())
@@ -290,8 +293,8 @@ public final class SearchResource {
             searches.decrementAndGet();
             throw new RequestRefused(
                     ProblemCode.THROTTLED,
-                    "This node runs " + maxSearches
-                            + " searches (http.searches.max). End one of them, or ask another node.");
+                    "This broker has reached its limit of " + maxSearches
+                            + " concurrent searches (http.searches.max). Stop a search, or use another broker.");
         }
         try {
             memory.requireTaken(Search.RESERVED_BYTES);

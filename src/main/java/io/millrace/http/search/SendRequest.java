@@ -40,7 +40,7 @@ record SendRequest(SearchRequest search, ChosenRecords chosen, SendSink.Wish wis
         QueryParameters parameters = new QueryParameters(query::get);
         String target = query.get("target");
         if (target == null || target.isBlank()) {
-            throw new RequestRefused(ProblemCode.BAD_PARAMETER, "target must name the topic to write to.");
+            throw new RequestRefused(ProblemCode.BAD_PARAMETER, "target must specify the destination topic.");
         }
         if (!query.contains("order")) {
             query.set("order", "oldest"); // In which they were written.

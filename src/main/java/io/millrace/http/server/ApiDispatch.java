@@ -146,7 +146,8 @@ final class ApiDispatch {
                                 .forbidden(context, route)
                                 .or(StreamRoute.rights(context)::lost)
                                 .map(Problem::detail)
-                        : Optional.of("Its login has ended, or the user has another password since it began."));
+                        : Optional.of(
+                                "The session has expired or ended, or the user's password has changed since the stream started."));
     }
 
     private void answer(RoutingContext context, Route route) {
@@ -206,7 +207,8 @@ final class ApiDispatch {
         log.error("{} {} failed", request.method(), request.path(), failure);
         return new Problem(
                         ProblemCode.INTERNAL,
-                        "The node failed on " + request.method() + " " + request.path() + ": its log says why.")
+                        request.method() + " " + request.path()
+                                + " failed with an internal error. See the broker log for details.")
                 .toReply(dialect);
     }
 

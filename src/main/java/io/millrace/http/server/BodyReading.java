@@ -46,10 +46,11 @@ final class BodyReading {
         long timer = vertx.setTimer(
                 PATIENCE_MS,
                 expired -> refuse(
-                        ProblemCode.BODY_TOO_SLOW, "The body was not complete after " + PATIENCE_MS / 1000 + " s."));
+                        ProblemCode.BODY_TOO_SLOW,
+                        "The complete request body was not received within " + PATIENCE_MS / 1000 + " s."));
         request.exceptionHandler(broken -> refuse(
                         ProblemCode.BAD_REQUEST,
-                        "The body broke off or is not framed as HTTP says: " + broken.getMessage()))
+                        "The request body is truncated or has invalid HTTP framing: " + broken.getMessage()))
                 .endHandler(end -> read.tryComplete(join()))
                 .handler(this::append);
         return read.future().onComplete(done -> vertx.cancelTimer(timer));
@@ -62,15 +63,17 @@ final class BodyReading {
         if (takenBytes + chunk.length() > maxBytes) {
             refuse(
                     ProblemCode.BODY_TOO_LARGE,
-                    "The body is larger than http.max.body.bytes (" + maxBytes
-                            + "). Send it in parts, or as lines of JSON.");
+                    "The request body is larger than http.max.body.bytes (" + maxBytes
+                            + "). Split it into several requests, or send it as NDJSON.");
         } else if (takenBytes + chunk.length() <= HttpMemory.SMALL_BYTES
                 ? memory.takeSmall(chunk.length())
                 : memory.take(chunk.length())) {
             takenBytes += chunk.length();
             keep(chunk);
         } else {
-            refuse(ProblemCode.OUT_OF_MEMORY, "Requests hold http.max.buffered.bytes together. Try again shortly.");
+            refuse(
+                    ProblemCode.OUT_OF_MEMORY,
+                    "In-flight requests have reached the http.max.buffered.bytes limit. Retry shortly.");
         }
     }
 

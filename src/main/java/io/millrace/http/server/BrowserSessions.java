@@ -99,10 +99,8 @@ final class BrowserSessions {
         return isLink
                 ? Optional.empty()
                 : SiteGuard.originComplaint(request)
-                        .map(
-                                foreign -> new Problem(
-                                        ProblemCode.CROSS_SITE,
-                                        "The request comes from a page of another site, which may not use a login of the console."));
+                        .map(foreign -> new Problem(
+                                ProblemCode.CROSS_SITE, "Cross-site requests cannot use a console session."));
     }
 
     /** Has the browser stay logged in; false when there is no such user. */

@@ -41,7 +41,8 @@ final class Delivery {
     private static void tell(ApiHandler told, ApiRequest request) {
         Future.succeededFuture(request)
                 .compose(told::handle)
-                .onFailure(unheard -> log.debug("{} was not delivered: {}", request.target(), unheard.getMessage()));
+                .onFailure(unheard ->
+                        log.debug("The response to {} was not delivered: {}", request.target(), unheard.getMessage()));
     }
 
     /** Whether the client got what the route handed over; a refusal in its place counts as nothing. */

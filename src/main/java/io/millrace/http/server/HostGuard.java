@@ -34,11 +34,11 @@ final class HostGuard {
         if (!strict || authority == null || isServed(authority.host().toLowerCase(Locale.ROOT))) {
             return Optional.empty();
         }
-        return Optional.of(
-                new Problem(
-                        ProblemCode.HOST_NOT_SERVED,
-                        "This node listens for its own machine and is not '" + authority.host()
-                                + "'. Use localhost, or name the host in http.allowed.hosts if it is a proxy in front of the node."));
+        return Optional.of(new Problem(
+                ProblemCode.HOST_NOT_SERVED,
+                "This broker accepts only local requests, and host '" + authority.host()
+                        + "' is not allowed. Use localhost, or add the host to http.allowed.hosts if it is a proxy in"
+                        + " front of the broker."));
     }
 
     private boolean isServed(String host) {

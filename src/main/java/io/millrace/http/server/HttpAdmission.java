@@ -34,9 +34,9 @@ final class HttpAdmission {
         }
         return Optional.of(new Problem(
                 ProblemCode.READ_ONLY,
-                "This node is read-only over HTTP (http.read.only): "
+                "The HTTP API of this broker is read-only (http.read.only), so "
                         + context.request().method() + " " + context.request().path()
-                        + " is refused. With dry_run=true it can be tried."));
+                        + " is rejected. Use dry_run=true to preview the change."));
     }
 
     /** Why a request is not let in that reads, and by that moves the position of a group. */
@@ -45,8 +45,8 @@ final class HttpAdmission {
                 .or(() -> readOnly
                         ? Optional.of(new Problem(
                                 ProblemCode.READ_ONLY,
-                                "This node is read-only over HTTP (http.read.only): nobody can consume as a member of a group."
-                                        + " Read without one, or use a Kafka client."))
+                                "The HTTP API of this broker is read-only (http.read.only), so clients cannot join a consumer"
+                                        + " group. Read without a group, or use a Kafka client."))
                         : Optional.empty());
     }
 
@@ -56,7 +56,7 @@ final class HttpAdmission {
                 ? Optional.empty()
                 : Optional.of(new Problem(
                         ProblemCode.UNSUPPORTED_MEDIA_TYPE,
-                        "A body with the Content-Encoding '" + coding + "' is not served. Send it as it is."));
+                        "Content-Encoding '" + coding + "' is not supported. Send the request body uncompressed."));
     }
 
     private static boolean isDryRun(MultiMap query) {

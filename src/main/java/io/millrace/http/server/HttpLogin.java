@@ -108,13 +108,16 @@ final class HttpLogin implements Handler<RoutingContext> {
     }
 
     private String wayOfPrograms() {
-        return "Send the name and the password of a user, with curl: -u name:password"
-                + (tokens.isPresent() ? ", or a token of the issuer: --oauth2-bearer TOKEN" : "");
+        return "Authenticate with a username and password (curl -u name:password)"
+                + (tokens.isPresent()
+                        ? ", or with a token from the identity provider (curl --oauth2-bearer TOKEN)."
+                        : ".");
     }
 
     private String wayOfEngines() {
-        return "Give the catalog's client a login: header.Authorization=Basic and the Base64 of name:password"
-                + (tokens.isPresent() ? ", or token= with a token of the issuer." : ".");
+        return "Configure credentials in the catalog client: set header.Authorization=Basic followed by the"
+                + " Base64 encoding of name:password"
+                + (tokens.isPresent() ? ", or set token= to a token from the identity provider." : ".");
     }
 
     private static boolean isOfCatalog(HttpServerRequest request) {
@@ -156,7 +159,7 @@ final class HttpLogin implements Handler<RoutingContext> {
                         request.resume();
                         letIn(context, byPassword(given.user()));
                     } else {
-                        refuse(context, needed("The name or the password is wrong."));
+                        refuse(context, needed("Invalid username or password."));
                     }
                 });
     }
@@ -176,7 +179,7 @@ final class HttpLogin implements Handler<RoutingContext> {
                         : new TokenVerdict.Refused("", String.valueOf(found.cause()));
                 audit.login(request, refused.user(), "OAUTHBEARER", refused.reason());
                 request.response().putHeader(CHALLENGE, "Bearer realm=\"millrace\", error=\"invalid_token\"");
-                refuse(context, needed("The token does not count here, or no more. The log of the node says why."));
+                refuse(context, needed("The token is invalid or has expired. See the broker log for details."));
             }
         });
     }

@@ -38,8 +38,8 @@ final class HttpQuotas {
             response.putHeader("Retry-After", Long.toString(seconds));
             return Optional.of(new Problem(
                     ProblemCode.THROTTLED,
-                    "The quota " + limit.share().kind().word() + " of " + (long) limit.rate()
-                            + " bytes a second is used up: come again in " + seconds + " s."));
+                    "The " + limit.share().kind().word() + " quota of " + (long) limit.rate()
+                            + " bytes per second is exceeded. Retry in " + seconds + " s."));
         }
 
         /** Counts what has gone over the wire once the request is answered. */

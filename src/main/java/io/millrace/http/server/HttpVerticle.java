@@ -89,13 +89,13 @@ public final class HttpVerticle extends VerticleBase {
                 .listen(port, host)
                 .recover(cause -> Future.failedFuture(new ListenException(
                         "http://" + host + ":" + config.port(),
-                        config.portKey() + "=, or do without it: " + config.portKey() + "=-1",
+                        config.portKey() + "=, or disable it with " + config.portKey() + "=-1",
                         cause)));
     }
 
     /** Before there is a request; of a TLS handshake that fails, the log knows more already. */
     private static void tellOfFailure(Throwable cause) {
-        log.debug("No connection over HTTP: {}", cause.toString());
+        log.debug("Failed to establish an HTTP connection: {}", cause.toString());
     }
 
     /** Has new connections of all instances on this port made with new keys. */
@@ -191,7 +191,7 @@ public final class HttpVerticle extends VerticleBase {
     private void notYet(RoutingContext context) {
         Problem problem = new Problem(
                 ProblemCode.NOT_READY,
-                "The node is not ready: " + gate.health().get(0).detail() + ". /ready says when it is.");
+                "The broker is not ready: " + gate.health().get(0).detail() + ". Poll /ready to check its readiness.");
         context.response()
                 .setStatusCode(problem.code().status())
                 .putHeader("Content-Type", Problem.MEDIA_TYPE)

@@ -16,18 +16,18 @@ final class MalformedRequests {
         if (cause instanceof TooLongHttpLineException) {
             return new Problem(
                     ProblemCode.TARGET_TOO_LONG,
-                    "The address of the request is longer than " + maxTargetBytes
-                            + " bytes. Ask for less at a time, or with a shorter filter.");
+                    "The request URI is longer than " + maxTargetBytes
+                            + " bytes. Request fewer items at a time, or use a shorter filter.");
         }
         if (cause instanceof TooLongHttpHeaderException) {
             return new Problem(
                     ProblemCode.HEADERS_TOO_LARGE,
-                    "The headers of the request are larger than " + maxHeaderBytes
-                            + " bytes together. Send fewer; cookies of other services on this host may be among them.");
+                    "The request headers exceed " + maxHeaderBytes
+                            + " bytes in total. Send fewer headers, and check for cookies set by other services on this host.");
         }
         return new Problem(
                 ProblemCode.BAD_REQUEST,
-                "This is no request of HTTP/1.1: "
-                        + Quoted.ended(cause == null ? "it cannot be read" : cause.getMessage()));
+                "Malformed HTTP/1.1 request: "
+                        + Quoted.ended(cause == null ? "it cannot be parsed" : cause.getMessage()));
     }
 }

@@ -37,7 +37,7 @@ final class PasswordGuard {
                         failures.succeeded(address);
                         return Future.succeededFuture(true);
                     }
-                    log.warn("{}: refused a login over HTTP: the name or the password is wrong", address);
+                    log.warn("{}: HTTP authentication failed: invalid username or password", address);
                     Promise<Boolean> late = Promise.promise();
                     context.owner().setTimer(Math.max(1, failures.failed(address)), timer -> late.complete(false));
                     return late.future();

@@ -24,7 +24,7 @@ final class Replies {
     /** Completes when the answer is on its way; fails when the client is gone. */
     static Future<Void> write(HttpServerResponse response, ApiReply reply) {
         if (response.ended() || response.closed()) {
-            return Future.failedFuture(new HttpClosedException("The client is gone."));
+            return Future.failedFuture(new HttpClosedException("The client has disconnected."));
         }
         response.setStatusCode(reply.status());
         response.putHeader("Cache-Control", "no-store");
@@ -63,8 +63,8 @@ final class Replies {
                 context,
                 new Problem(
                         ProblemCode.METHOD_NOT_ALLOWED,
-                        context.request().method() + " is not possible on "
-                                + context.request().path() + ", but " + String.join(", ", allowed) + "."),
+                        context.request().method() + " is not allowed on "
+                                + context.request().path() + ". Allowed methods: " + String.join(", ", allowed) + "."),
                 dialectOf(context.request()));
     }
 
@@ -81,9 +81,9 @@ final class Replies {
                 context,
                 new Problem(
                         ProblemCode.METHOD_NOT_ALLOWED,
-                        "SQL can read tables, not change them. Rows come by producing to the topic, and columns with its schemas. To make"
-                                + " a topic a table: millrace topic alter NAME -c table.enable=true. To remove a table: millrace table drop"
-                                + " NAME."),
+                        "Tables are read-only. To add rows, produce to the topic. To add columns, evolve its schema."
+                                + " To enable a table, run: millrace topic alter NAME -c table.enable=true. To drop a table,"
+                                + " run: millrace table drop NAME."),
                 dialectOf(context.request()));
     }
 
@@ -96,7 +96,8 @@ final class Replies {
                 context,
                 new Problem(
                         ProblemCode.NO_SUCH_ROUTE,
-                        "There is nothing at " + context.request().path() + ". /openapi.json lists what there is."),
+                        "No route matches " + context.request().path()
+                                + ". See /openapi.json for the available routes."),
                 dialectOf(context.request()));
     }
 

@@ -71,7 +71,7 @@ final class RequestReading {
             return Buffer.buffer(text.next(body.getBytes())).appendBytes(text.end());
         } catch (UnreadableTextException unreadable) {
             throw new RequestRefused(
-                    ProblemCode.BAD_REQUEST, "The body cannot be read: " + unreadable.getMessage() + ".");
+                    ProblemCode.BAD_REQUEST, "Failed to read the request body: " + unreadable.getMessage() + ".");
         }
     }
 
@@ -82,10 +82,11 @@ final class RequestReading {
                 String names = known.isEmpty() ? "none" : String.join(", ", new TreeSet<>(known));
                 throw new RequestRefused(
                         ProblemCode.BAD_PARAMETER,
-                        "There is no query parameter '" + name + "' here. There are: " + names + ".");
+                        "Unknown query parameter '" + name + "'. Valid parameters: " + names + ".");
             }
             if (given.getAll(name).size() > 1) {
-                throw new RequestRefused(ProblemCode.BAD_PARAMETER, "The parameter '" + name + "' is given twice.");
+                throw new RequestRefused(
+                        ProblemCode.BAD_PARAMETER, "The parameter '" + name + "' is specified more than once.");
             }
         }
     }

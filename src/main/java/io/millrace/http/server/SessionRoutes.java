@@ -114,7 +114,7 @@ final class SessionRoutes {
                 .map(accepted -> {
                     audit.login(request, user, "CONSOLE", accepted);
                     if (!accepted || !sessions.begin(request, user)) {
-                        throw new RequestRefused(ProblemCode.LOGIN_NEEDED, "The name or the password is wrong.");
+                        throw new RequestRefused(ProblemCode.LOGIN_NEEDED, "Invalid username or password.");
                     }
                     return true;
                 });
@@ -130,16 +130,18 @@ final class SessionRoutes {
             // Falls through to what is said of every other body.
         }
         throw new RequestRefused(
-                ProblemCode.BAD_JSON, "Send a name and a password: {\"user\": \"ann\", \"password\": \"…\"}.");
+                ProblemCode.BAD_JSON, "Send a username and password: {\"user\": \"ann\", \"password\": \"…\"}.");
     }
 
     private static Problem problem(Throwable failure) {
         if (!(failure instanceof RequestRefused refused)) {
-            log.error("A login over HTTP failed", failure);
-            return new Problem(ProblemCode.INTERNAL, "The node failed on the login: its log says why.");
+            log.error("Unexpected error during an HTTP login", failure);
+            return new Problem(
+                    ProblemCode.INTERNAL, "The login failed with an internal error. See the broker log for details.");
         }
         return refused.problem().code() == ProblemCode.BODY_TOO_LARGE
-                ? new Problem(ProblemCode.BODY_TOO_LARGE, "A login has no more than " + MAX_BODY_BYTES + " bytes.")
+                ? new Problem(
+                        ProblemCode.BODY_TOO_LARGE, "A login request must not exceed " + MAX_BODY_BYTES + " bytes.")
                 : refused.problem();
     }
 
@@ -154,12 +156,14 @@ final class SessionRoutes {
         sessions.end(request)
                 .onSuccess(ended -> context.response().setStatusCode(NO_CONTENT).end())
                 .onFailure(failure -> {
-                    log.warn("A login was ended in its browser alone: {}", failure.getMessage());
+                    log.warn(
+                            "A session was cleared in the browser but could not be revoked in the cluster: {}",
+                            failure.getMessage());
                     Problem problem = new Problem(
                             ProblemCode.NOT_READY,
-                            "This browser has forgotten the login, but the cluster could not end it: "
+                            "This browser is logged out, but the cluster could not revoke the session: "
                                     + Quoted.ended(failure.getMessage())
-                                    + " Whoever has copied its cookie is let in until it ends by itself.");
+                                    + " Any copy of the session cookie remains valid until it expires.");
                     send(context, problem.toReply());
                 });
     }

@@ -77,7 +77,7 @@ final class SignInRoutes {
         String code = request.getParam("code");
         String state = request.getParam("state");
         if (begun.isEmpty() || !begun.get().attempt().state().equals(state)) {
-            fail(request, "/", "late", "the browser has not begun this login, or too long ago");
+            fail(request, "/", "late", "the login was not started in this browser, or has expired");
             return;
         }
         String to = begun.get().to();
@@ -86,7 +86,8 @@ final class SignInRoutes {
                     request,
                     to,
                     "refused",
-                    "the issuer says " + request.getParam("error") + " " + request.getParam("error_description"));
+                    "the identity provider returned " + request.getParam("error") + " "
+                            + request.getParam("error_description"));
             return;
         }
         issuer.owner(context, begun.get().attempt(), address(request), Secret.of(code))
@@ -97,7 +98,7 @@ final class SignInRoutes {
     private void settle(HttpServerRequest request, String to, TokenVerdict verdict) {
         if (verdict instanceof TokenVerdict.Refused refused) {
             audit.login(request, refused.user(), HOW, refused.reason());
-            fail(request, to, "refused", "its token does not count: " + refused.reason());
+            fail(request, to, "refused", "the token was rejected: " + refused.reason());
         } else if (verdict instanceof TokenVerdict.Accepted accepted) {
             letIn(request, to, accepted.owner());
         }
@@ -112,7 +113,7 @@ final class SignInRoutes {
                     request,
                     to,
                     "groups",
-                    "the " + owner.groups().size() + " groups of " + owner.name() + " do not fit into a cookie");
+                    "the " + owner.groups().size() + " groups of " + owner.name() + " exceed the cookie size limit");
         }
     }
 
@@ -122,7 +123,10 @@ final class SignInRoutes {
     }
 
     private static void fail(HttpServerRequest request, String to, String word, String reason) {
-        log.warn("{}: no login at the issuer: {}", request.remoteAddress().hostAddress(), reason);
+        log.warn(
+                "{}: login through the identity provider failed: {}",
+                request.remoteAddress().hostAddress(),
+                reason);
         send(request, PAGE + encoded(to) + "&problem=" + word);
     }
 

@@ -51,8 +51,8 @@ final class SiteGuard {
         if (foreign) {
             return Optional.of(new Problem(
                     ProblemCode.CROSS_SITE,
-                    "The request comes from a page of " + (origin == null ? "another site" : origin)
-                            + ". Only pages of this node may change something."));
+                    "Rejected a cross-site request from " + (origin == null ? "another site" : origin)
+                            + ". Only pages served by this broker can make changes."));
         }
         return Optional.empty();
     }
@@ -70,8 +70,10 @@ final class SiteGuard {
         }
         return Optional.of(new Problem(
                 ProblemCode.UNSUPPORTED_MEDIA_TYPE,
-                (header == null ? "The body has no Content-Type" : "The Content-Type '" + header + "' is not served")
-                        + ". Send JSON, for example with: Content-Type: application/json"));
+                (header == null
+                                ? "The request has no Content-Type header"
+                                : "Content-Type '" + header + "' is not supported")
+                        + ". Send JSON, for example with Content-Type: application/json"));
     }
 
     private static boolean isEmpty(HttpServerRequest request) {

@@ -51,7 +51,7 @@ final class StreamWatch {
         obstacle.get().ifPresent(why -> {
             vertx.cancelTimer(timer);
             log.info(
-                    "{} {} ends: {}",
+                    "Closing stream {} {}: {}",
                     context.request().method(),
                     context.request().path(),
                     why);

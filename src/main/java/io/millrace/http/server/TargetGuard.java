@@ -12,15 +12,16 @@ final class TargetGuard {
     /** What is wrong with the target of a request; empty when it can be read. */
     static Optional<Problem> complaint(HttpServerRequest request) {
         if (request.authority() == null) {
-            return refused("The request names no host. Send the header Host, as HTTP/1.1 wants it.");
+            return refused("The request has no Host header, which HTTP/1.1 requires.");
         }
         String path = request.path();
         if (path == null || !path.startsWith("/")) {
-            return refused("The target '" + request.uri() + "' is no path. It must begin with a slash.");
+            return refused("The request target '" + request.uri() + "' is not a path. It must start with a slash.");
         }
         return hasBrokenEscape(request.uri())
-                ? refused("The address " + request.uri()
-                        + " has a '%' without two hexadecimal digits behind it. Write a percent sign as %25.")
+                ? refused(
+                        "The URI " + request.uri()
+                                + " contains a '%' that is not followed by two hexadecimal digits. Encode a percent sign as %25.")
                 : Optional.empty();
     }
 

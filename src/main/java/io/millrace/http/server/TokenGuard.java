@@ -35,7 +35,11 @@ final class TokenGuard {
                 failures.succeeded(address);
                 return Future.succeededFuture(verdict);
             }
-            log.warn("{}: refused the token of '{}' over HTTP: {}", address, refused.user(), refused.reason());
+            log.warn(
+                    "{}: HTTP authentication failed for the token of '{}': {}",
+                    address,
+                    refused.user(),
+                    refused.reason());
             Promise<TokenVerdict> late = Promise.promise();
             context.owner().setTimer(Math.max(1, failures.failed(address)), timer -> late.complete(refused));
             return late.future();

@@ -110,7 +110,8 @@ final class ShareConsumer {
     /** Hands over records, which belong to this consumer until it says something of them, or their locks are over. */
     Future<SharedArray> poll(String exchange, Rights reader, int maxBytes, PollClock clock) {
         if (!subscribed()) {
-            throw new RequestRefused(ProblemCode.NOT_SUBSCRIBED, "Consumer '" + name + "' is not subscribed.");
+            throw new RequestRefused(
+                    ProblemCode.NOT_SUBSCRIBED, "Consumer '" + name + "' is not subscribed to any topics.");
         }
         reader.requireAnyToRead(membership.topics(), subscriber);
         lastReader = reader;
@@ -134,7 +135,8 @@ final class ShareConsumer {
 
     private void giveBack(Map<SharePlace, List<Acknowledgement>> handedOver) {
         if (!handedOver.isEmpty()) {
-            log.debug("Share consumer '{}' of group '{}' did not get its records: released", name, groupId);
+            log.debug(
+                    "Released the records that were not delivered to share consumer '{}' of group '{}'", name, groupId);
             visit(List.of(), handedOver, ShareWishes.NOTHING);
         }
     }
@@ -213,7 +215,8 @@ final class ShareConsumer {
                 boolean some = complaints.size() < said.size();
                 throw new RequestRefused(
                         ProblemCode.ILLEGAL_STATE,
-                        String.join(" ", complaints) + (some ? " What was said of other partitions is kept." : ""));
+                        String.join(" ", complaints)
+                                + (some ? " The acknowledgements for the other partitions were applied." : ""));
             }
             return visited.lockMs();
         });

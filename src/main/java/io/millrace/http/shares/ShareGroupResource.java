@@ -121,7 +121,7 @@ public final class ShareGroupResource {
         TopicRegistration topic = cluster.image()
                 .topic(name)
                 .orElseThrow(
-                        () -> new RequestRefused(ProblemCode.TOPIC_NOT_FOUND, "There is no topic '" + name + "'."));
+                        () -> new RequestRefused(ProblemCode.TOPIC_NOT_FOUND, "Topic '" + name + "' does not exist."));
         int partition =
                 (int) body.requiredNumber("partition", 0, topic.partitions().size() - 1L);
         body.end();

@@ -130,7 +130,7 @@ public final class ShareHub {
                     .map(note -> resumed(groupId, name, note, nowMs))
                     .orElseThrow(() -> new RequestRefused(
                             ProblemCode.CONSUMER_NOT_FOUND,
-                            "There is no consumer '" + name + "' in group '" + groupId + "'. Create it again."));
+                            "Consumer '" + name + "' does not exist in group '" + groupId + "'. Create it again."));
         }
         consumer.lastUsedMs = nowMs;
         return consumer;
@@ -138,7 +138,7 @@ public final class ShareHub {
 
     /** A consumer that another node had: the same member, whose records the leaders still keep for it. */
     private ShareConsumer resumed(String groupId, String name, JsonObject note, long nowMs) {
-        log.info("Share consumer '{}' of group '{}' goes on here", name, groupId);
+        log.info("Resumed share consumer '{}' of group '{}' on this broker", name, groupId);
         ShareConsumer consumer = make(groupId, name, note.getString("member"), note.getJsonObject("settings"), nowMs);
         List<String> topics = new ArrayList<>();
         note.getJsonArray("topics").forEach(topic -> topics.add((String) topic));
@@ -169,7 +169,8 @@ public final class ShareHub {
         List<String> topics = body.texts("topics");
         if (body.text("topic_pattern").isPresent()) {
             throw new RequestRefused(
-                    ProblemCode.UNPROCESSABLE, "Share consumers subscribe to topics by their names, not by a pattern.");
+                    ProblemCode.UNPROCESSABLE,
+                    "Share consumers do not support pattern subscriptions. Subscribe to topics by name.");
         }
         body.end();
         topics.forEach(topic -> request.rights().require(Right.onTopic(Operation.READ, topic)));
@@ -233,10 +234,7 @@ public final class ShareHub {
     public void check(long nowMs, long idleSinceMs) {
         for (ShareConsumer consumer : List.copyOf(consumers.values())) {
             if (!consumer.polling() && consumer.lastUsedMs < idleSinceMs) {
-                log.info(
-                        "Share consumer '{}' of group '{}' was not used for too long: closed",
-                        consumer.name,
-                        consumer.groupId);
+                log.info("Closed idle share consumer '{}' of group '{}'", consumer.name, consumer.groupId);
                 remove(consumer).onFailure(failure -> gone(consumer, failure));
             } else if (!consumer.polling() && nowMs - consumer.lastUsedMs > sessionMs.applyAsInt(consumer.groupId)) {
                 consumer.rest().onFailure(failure -> gone(consumer, failure));
@@ -250,7 +248,7 @@ public final class ShareHub {
     /** A group that is not coordinated here any more takes its consumers with it. */
     private void gone(ShareConsumer consumer, Throwable failure) {
         log.info(
-                "Share consumer '{}' of group '{}' could not speak to its group: {}",
+                "Share consumer '{}' of group '{}' failed to communicate with the group coordinator: {}",
                 consumer.name,
                 consumer.groupId,
                 failure.getMessage());
@@ -268,7 +266,7 @@ public final class ShareHub {
         throw new RequestRefused(
                 ProblemCode.ILLEGAL_STATE,
                 "Consumer '" + request.pathParameter("name")
-                        + "' is a share consumer: it has no positions. Say what became of its records with POST"
+                        + "' is a share consumer and does not track offsets. Acknowledge its records with POST"
                         + " …/acknowledgements.");
     }
 }

@@ -26,17 +26,16 @@ record ShareSettings(Optional<String> name, EmbeddedFormat format, int requestTi
         Optional<String> name = body.text("name");
         name.filter(text -> text.isEmpty() || text.length() > MAX_NAME_CHARS).ifPresent(text -> {
             throw new RequestRefused(
-                    ProblemCode.BAD_CONSUMER_CONFIG, "name must have 1 to " + MAX_NAME_CHARS + " characters.");
+                    ProblemCode.BAD_CONSUMER_CONFIG, "name must be 1 to " + MAX_NAME_CHARS + " characters long.");
         });
         String format = body.text("format").orElse("binary");
         ShareSettings settings = new ShareSettings(
                 name,
                 EmbeddedFormat.find(format.toLowerCase(Locale.ROOT))
-                        .orElseThrow(
-                                () -> new RequestRefused(
-                                        ProblemCode.UNPROCESSABLE,
-                                        "The format '" + format
-                                                + "' is not known; there are json, binary, text, avro, protobuf and jsonschema.")),
+                        .orElseThrow(() -> new RequestRefused(
+                                ProblemCode.UNPROCESSABLE,
+                                "Unknown format '" + format
+                                        + "'. Valid values: json, binary, text, avro, protobuf, jsonschema.")),
                 body.number("consumer.request.timeout.ms", 1, 600_000)
                         .orElse(DEFAULT_TIMEOUT_MS)
                         .intValue(),
@@ -46,7 +45,7 @@ record ShareSettings(Optional<String> name, EmbeddedFormat format, int requestTi
         if (body.has("auto.offset.reset") || body.has("isolation.level")) {
             throw new RequestRefused(
                     ProblemCode.BAD_CONSUMER_CONFIG,
-                    "Where a share group begins and what it sees belongs to the group, not to a consumer: set"
+                    "For share groups, the offset reset policy and the isolation level are group configs. Set"
                             + " share.auto.offset.reset and share.isolation.level with kafka-configs --entity-type groups.");
         }
         body.end();

@@ -46,7 +46,7 @@ final class SpokenWords {
         body.end();
         if (all.isEmpty() || all.size() > MAX_ACKNOWLEDGEMENTS) {
             throw unprocessable(
-                    "Give 1 to " + MAX_ACKNOWLEDGEMENTS + " acknowledgements, for example"
+                    "Specify 1 to " + MAX_ACKNOWLEDGEMENTS + " acknowledgements, for example"
                             + " {\"acknowledgements\":[{\"topic\":\"orders\",\"partition\":0,\"offset\":7,\"type\":\"accept\"}]}.");
         }
         Map<SharePlace, List<Acknowledgement>> said = new LinkedHashMap<>();
@@ -59,7 +59,7 @@ final class SpokenWords {
                     .topic(topic)
                     .map(known -> new SharePlace(known.id(), partition))
                     .orElseThrow(() ->
-                            new RequestRefused(ProblemCode.TOPIC_NOT_FOUND, "There is no topic '" + topic + "'."));
+                            new RequestRefused(ProblemCode.TOPIC_NOT_FOUND, "Topic '" + topic + "' does not exist."));
             said.computeIfAbsent(place, unknown -> new ArrayList<>()).add(one(one));
             one.end();
         }
@@ -80,16 +80,16 @@ final class SpokenWords {
             case "renew" -> Verdict.RENEW;
             default ->
                 throw unprocessable(
-                        "The type '" + type + "' is not known: there are accept, release, reject and renew.");
+                        "Unknown acknowledgement type '" + type + "'. Valid values: accept, release, reject, renew.");
         };
         if (verdict != Verdict.RELEASE && delayMs != Acknowledgement.AS_CONFIGURED) {
-            throw unprocessable("delay_ms says when a released record may come again; the type here is " + type + ".");
+            throw unprocessable("delay_ms is only valid for type release, not " + type + ".");
         }
         if (verdict != Verdict.REJECT && !reason.isEmpty()) {
-            throw unprocessable("A reason belongs to a rejected record; the type here is " + type + ".");
+            throw unprocessable("reason is only valid for type reject, not " + type + ".");
         }
         if (reason.length() > Farewell.MAX_ERROR_CHARS) {
-            throw unprocessable("A reason may have " + Farewell.MAX_ERROR_CHARS + " characters.");
+            throw unprocessable("reason must not exceed " + Farewell.MAX_ERROR_CHARS + " characters.");
         }
         return new Acknowledgement(first, last, verdict, delayMs, reason);
     }

@@ -86,7 +86,7 @@ public final class DeletedTopicResource {
                 .map(text -> TopicId.parse(text)
                         .orElseThrow(() -> new RequestRefused(
                                 ProblemCode.UNPROCESSABLE,
-                                "'" + text + "' is not the id of a topic: GET /admin/deleted-topics has them.")));
+                                "Invalid topic ID '" + text + "'. Use GET /admin/deleted-topics to list the IDs.")));
         RestoreTopic command = new RestoreTopic(request.pathParameter("topic"), id, request.queryParameter("as"));
         boolean dryRun = request.querySwitch("dry_run");
         boolean allowMissing = request.querySwitch("allow_missing");
@@ -112,8 +112,9 @@ public final class DeletedTopicResource {
     /** Records that cannot be checked count as missing. */
     private Future<List<String>> missing(TopicRegistration topic) {
         return tiering.map(store -> store.missingRecords(topic))
-                .orElseGet(() -> Future.failedFuture("This node has no remote.store.bucket."))
-                .otherwise(failure -> List.of("The objects cannot be checked: " + Quoted.inside(failure.getMessage())));
+                .orElseGet(() -> Future.failedFuture("remote.store.bucket is not set on this broker."))
+                .otherwise(failure ->
+                        List.of("Failed to check the remote objects: " + Quoted.inside(failure.getMessage())));
     }
 
     private static RequestRefused incomplete(List<String> missing) {

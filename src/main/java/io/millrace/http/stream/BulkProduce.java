@@ -95,7 +95,7 @@ final class BulkProduce {
             if (!splitter.feed(text.next(chunk.getBytes()), this::line)) {
                 giveUp(
                         ProblemCode.RECORD_TOO_LARGE,
-                        "A line is longer than " + maxLineBytes + " bytes. Nothing behind it is read.");
+                        "A line is longer than " + maxLineBytes + " bytes. The rest of the request body is ignored.");
                 return;
             }
         } catch (UnreadableTextException unreadable) {
@@ -116,7 +116,9 @@ final class BulkProduce {
     }
 
     private void giveUp(UnreadableTextException unreadable) {
-        giveUp(ProblemCode.BAD_REQUEST, "The body cannot be read from here on: " + unreadable.getMessage() + ".");
+        giveUp(
+                ProblemCode.BAD_REQUEST,
+                "Failed to read the rest of the request body: " + unreadable.getMessage() + ".");
     }
 
     /** Reads no further; what came before is written and answered. */
@@ -161,7 +163,8 @@ final class BulkProduce {
     private void refuseNothing() {
         closed = true;
         Problem problem = new Problem(
-                ProblemCode.UNPROCESSABLE, "There is no record in the body. Send lines of JSON, one record on each.");
+                ProblemCode.UNPROCESSABLE,
+                "The request body contains no records. Send NDJSON with one record per line.");
         response.setStatusCode(problem.code().status())
                 .putHeader("Content-Type", Problem.MEDIA_TYPE)
                 .end(problem.toReply().body());

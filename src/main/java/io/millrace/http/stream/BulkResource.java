@@ -46,7 +46,7 @@ public final class BulkResource {
         if (embedded.hasSchema()) {
             throw new RequestRefused(
                     ProblemCode.BAD_PARAMETER,
-                    "Lines are taken as json, binary or text. Send records of the format " + format + " as "
+                    "NDJSON supports only the json, binary and text formats. Send " + format + " records as "
                             + embedded.mediaType() + ".");
         }
         int reservedBytes = BulkProduce.reservedBytes(maxLineBytes);

@@ -89,7 +89,8 @@ final class GroupStream {
             if (!name.isEmpty()) {
                 consumers
                         .touch(groupId, name)
-                        .onFailure(unheard -> log.debug("A stream is not heard: {}", unheard.getMessage()));
+                        .onFailure(unheard ->
+                                log.debug("Failed to keep the consumer of a stream alive: {}", unheard.getMessage()));
             }
         });
         join();
@@ -103,7 +104,8 @@ final class GroupStream {
         backlog.clear();
         if (first) {
             giveUp();
-            leave().onFailure(failure -> log.info("Left group {} unheard: {}", groupId, failure.getMessage()));
+            leave().onFailure(
+                            failure -> log.info("Failed to leave group {} cleanly: {}", groupId, failure.getMessage()));
         }
         return first;
     }
@@ -145,7 +147,7 @@ final class GroupStream {
                     if (ended) {
                         giveUp();
                         leave().onFailure(failure ->
-                                log.info("Left group {} unheard: {}", groupId, failure.getMessage()));
+                                log.info("Failed to leave group {} cleanly: {}", groupId, failure.getMessage()));
                     }
                     read();
                 })
@@ -182,7 +184,7 @@ final class GroupStream {
             sink.fail(String.valueOf(failure.getMessage()));
             return;
         }
-        log.info("A stream of group {} joins again: {}", groupId, failure.getMessage());
+        log.info("A stream is rejoining group {}: {}", groupId, failure.getMessage());
         giveUp();
         vertx.setTimer(PAUSE_MS, again -> join());
     }
@@ -220,8 +222,8 @@ final class GroupStream {
         }
         if (!backlog.take(found.length())) {
             // Nothing of it is committed, so the group reads it again.
-            return Future.failedFuture(
-                    new RequestRefused(ProblemCode.RETRIABLE, "Slow streams hold a fifth of http.max.buffered.bytes."));
+            return Future.failedFuture(new RequestRefused(
+                    ProblemCode.RETRIABLE, "Slow streams are using a fifth of http.max.buffered.bytes."));
         }
         Future<Void> sent = Future.succeededFuture();
         for (Buffer record : records) {

@@ -71,7 +71,11 @@ final class LineGroup {
             } else if (outcomes.hasNext()) {
                 append(text, outcomes.next());
             } else {
-                append(text, new Problem(ProblemCode.INTERNAL, "The node failed on this record: its log says why."));
+                append(
+                        text,
+                        new Problem(
+                                ProblemCode.INTERNAL,
+                                "Producing this record failed with an internal error. See the broker log for details."));
             }
         }
         return Buffer.buffer(text.toString().getBytes(StandardCharsets.UTF_8));

@@ -63,7 +63,7 @@ record StreamStart(Map<Integer, Long> resumed, List<Integer> partitions, TopicPl
             String[] pair = part.split(":", -1);
             if (pair.length != 2) {
                 throw new RequestRefused(
-                        ProblemCode.BAD_PARAMETER, "Last-Event-ID '" + id + "' is not the id of an event of a stream.");
+                        ProblemCode.BAD_PARAMETER, "Last-Event-ID '" + id + "' is not a valid stream event ID.");
             }
             positions.put(
                     (int) QueryParameters.number("Last-Event-ID", pair[0], 0, Integer.MAX_VALUE),

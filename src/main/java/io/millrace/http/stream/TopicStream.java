@@ -160,7 +160,7 @@ final class TopicStream {
     }
 
     private void failUnexpectedly() {
-        sink.fail("The node failed on this stream: its log says why.");
+        sink.fail("The stream failed with an internal error. See the broker log for details.");
     }
 
     private void take(List<PartitionRead> wanted, List<Outcome<ReadPartition>> outcomes) {

@@ -149,13 +149,15 @@ public final class TopicStreamResource {
             if (query.contains(other)) {
                 throw new RequestRefused(
                         ProblemCode.BAD_PARAMETER,
-                        "A stream of a group goes on where the group is: leave " + other + " out.");
+                        "A stream with a group resumes from the group's committed offsets. Remove " + other
+                                + " from the request.");
             }
         }
         String from = query.get("from");
         if (from != null && !from.equals("earliest") && !from.equals("latest")) {
             throw new RequestRefused(
-                    ProblemCode.BAD_PARAMETER, "from=" + from + " must be earliest or latest in a stream of a group.");
+                    ProblemCode.BAD_PARAMETER,
+                    "from=" + from + " must be earliest or latest when a group is specified.");
         }
         return from == null ? "latest" : from;
     }
@@ -183,7 +185,7 @@ public final class TopicStreamResource {
             }
         });
         start.positions(topic, offsets).onSuccess(stream::begin).onFailure(failure -> {
-            log.warn("{} cannot be followed: {}", topic.name(), failure.getMessage());
+            log.warn("Failed to stream topic {}: {}", topic.name(), failure.getMessage());
             sink.fail(String.valueOf(failure.getMessage()));
         });
     }
@@ -193,6 +195,7 @@ public final class TopicStreamResource {
                 .seenBy(rights.access())
                 .topic(name)
                 .orElseThrow(() -> new RequestRefused(
-                        ProblemCode.TOPIC_NOT_FOUND, "There is no topic '" + name + "'. GET /topics lists them."));
+                        ProblemCode.TOPIC_NOT_FOUND,
+                        "Topic '" + name + "' does not exist. Use GET /topics to list topics."));
     }
 }

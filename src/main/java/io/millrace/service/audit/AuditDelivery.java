@@ -90,7 +90,7 @@ public final class AuditDelivery {
 
     private void end(Promise<Void> ended) {
         if (ended.tryComplete() && waiting() > 0) {
-            log.error("{} events of the audit trail could not be written before the node stopped", waiting());
+            log.error("Failed to write {} audit log events before the broker shut down", waiting());
         }
     }
 
@@ -127,6 +127,6 @@ public final class AuditDelivery {
     }
 
     private static void tell(Throwable failure) {
-        log.error("The audit trail could not be written", failure);
+        log.error("Failed to write the audit log", failure);
     }
 }

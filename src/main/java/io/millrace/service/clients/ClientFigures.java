@@ -24,7 +24,7 @@ public final class ClientFigures implements FigureSource {
     private static final int MOST_CLIENTS = 1_000;
     private static final int MOST_FIGURES = 500;
     private static final String PREFIX = "org.apache.kafka.";
-    private static final String HELP = "Sent by clients";
+    private static final String HELP = "Metric pushed by clients";
     private static final String TOTAL = "_total";
 
     /** Ends of names that mean something to Prometheus. */

@@ -145,14 +145,14 @@ final class FetchPass {
             } catch (IOException failure) {
                 refuse(new Refusal(
                         Refusal.Reason.STORAGE_ERROR,
-                        hosted.get().topicPartition() + ": could not read offset " + read.offset() + " in "
-                                + hosted.get().log().directory() + " (" + Quoted.inside(failure.getMessage())
-                                + "): " + FileReasons.readRemedy(failure)));
+                        hosted.get().topicPartition() + ": failed to read offset " + read.offset() + " in "
+                                + hosted.get().log().directory() + " (" + Quoted.inside(failure.getMessage()) + "): "
+                                + FileReasons.readRemedy(failure)));
             } catch (RuntimeException broken) {
-                log.error("{} read at offset {} failed", hosted.get().topicPartition(), read.offset(), broken);
+                log.error("{}: failed to read offset {}", hosted.get().topicPartition(), read.offset(), broken);
                 refuse(new Refusal(
                         Refusal.Reason.UNKNOWN_SERVER_ERROR,
-                        hosted.get().topicPartition() + ": read failed, see this node's log"));
+                        hosted.get().topicPartition() + ": read failed; see the broker log for details"));
             }
         }
         return true;
@@ -228,10 +228,11 @@ final class FetchPass {
         if (mark.isEmpty() || tiered.isEmpty()) {
             refuse(new Refusal(
                     tiered.isEmpty() ? Refusal.Reason.STORAGE_ERROR : Refusal.Reason.OFFSET_NOT_AVAILABLE,
-                    hosted.topicPartition() + ": offset " + read.offset() + " is in the object store, "
+                    hosted.topicPartition() + ": offset " + read.offset() + " is in remote storage, "
                             + (tiered.isEmpty()
-                                    ? "and this node has none: set remote.log.storage.system.enable and remote.store.bucket"
-                                    : "which this node does not know yet")));
+                                    ? "but tiered storage is not enabled on this broker. Set remote.log.storage.system.enable and"
+                                            + " remote.store.bucket"
+                                    : "but this broker has not loaded the remote log metadata yet")));
             return;
         }
         TieredReads.Found answer = tiered.get().read(hosted, mark.get(), read.offset(), maxBytes, first);
@@ -323,7 +324,8 @@ final class FetchPass {
                 ? separated.get()
                 : new Refusal(
                         Refusal.Reason.OFFSET_OUT_OF_RANGE,
-                        hosted.topicPartition() + " has offsets " + hosted.firstOffset() + " to "
-                                + snapshot.logEnd().offset() + ", offset " + read.offset() + " was asked for");
+                        "Offset " + read.offset() + " is out of range for " + hosted.topicPartition()
+                                + ", which has offsets " + hosted.firstOffset() + " to "
+                                + snapshot.logEnd().offset());
     }
 }

@@ -41,11 +41,12 @@ final class GuardedAppends {
         Future<Optional<Refusal>> looked = guard.complaint(
                         partition.topicPartition().topic(), records, checks)
                 .otherwise(failure -> {
-                    log.error("{}: records could not be looked at", partition.topicPartition(), failure);
-                    return Optional.of(new Refusal(
-                            Refusal.Reason.UNKNOWN_SERVER_ERROR,
-                            partition.topicPartition()
-                                    + ": the schemas of the records could not be looked at; the node's log says why."));
+                    log.error("{}: failed to validate records", partition.topicPartition(), failure);
+                    return Optional.of(
+                            new Refusal(
+                                    Refusal.Reason.UNKNOWN_SERVER_ERROR,
+                                    partition.topicPartition()
+                                            + ": schema validation failed with an internal error. See the broker log for details."));
                 });
         if (looked.isComplete() && !waiting.containsKey(partition)) {
             verdict.accept(looked.result());

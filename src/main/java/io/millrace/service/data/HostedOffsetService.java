@@ -144,7 +144,7 @@ public final class HostedOffsetService implements OffsetService {
         if (isolation != FetchIsolation.LOG_END && snapshot.highWatermark().offset() < snapshot.epochStartOffset()) {
             return Future.succeededFuture(Outcome.refused(
                     Refusal.Reason.OFFSET_NOT_AVAILABLE,
-                    hosted.topicPartition() + " has a new leader that does not know yet how far the log is committed"));
+                    hosted.topicPartition() + " has a new leader whose high watermark has not caught up yet"));
         }
         if (query instanceof OffsetQuery.Latest) {
             return Future.succeededFuture(Outcome.done(new TimestampOffset(-1, bound, snapshot.leaderEpoch())));
@@ -164,7 +164,7 @@ public final class HostedOffsetService implements OffsetService {
                             TieredReads.isLasting(failed)
                                     ? Refusal.Reason.RECORDS_UNREADABLE
                                     : Refusal.Reason.TIMED_OUT,
-                            hosted.topicPartition() + ": the object store cannot be searched by time: "
+                            hosted.topicPartition() + ": timestamp lookup in remote storage failed: "
                                     + failed.getMessage())));
         }
         return coldReads.run(search);
@@ -189,9 +189,9 @@ public final class HostedOffsetService implements OffsetService {
         } catch (IOException failure) {
             return Outcome.refused(
                     Refusal.Reason.STORAGE_ERROR,
-                    hosted.topicPartition() + ": could not search by time in "
-                            + hosted.log().directory() + " (" + Quoted.inside(failure.getMessage())
-                            + "): " + FileReasons.readRemedy(failure));
+                    hosted.topicPartition() + ": timestamp lookup failed in "
+                            + hosted.log().directory() + " (" + Quoted.inside(failure.getMessage()) + "): "
+                            + FileReasons.readRemedy(failure));
         }
     }
 

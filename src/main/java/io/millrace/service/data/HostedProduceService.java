@@ -68,8 +68,8 @@ public final class HostedProduceService implements ProduceService {
     public Future<List<Outcome<AppendReply>>> append(
             List<AppendCommand> commands, Optional<TransactionScope> transaction, short acks, int timeoutMs) {
         if (!LeaderState.validAcks(acks)) {
-            Outcome<AppendReply> refused =
-                    Outcome.refused(Refusal.Reason.INVALID_REQUIRED_ACKS, "acks=" + acks + " is not 0, 1 or -1 (all)");
+            Outcome<AppendReply> refused = Outcome.refused(
+                    Refusal.Reason.INVALID_REQUIRED_ACKS, "acks=" + acks + " is invalid; it must be 0, 1 or -1 (all)");
             return Future.succeededFuture(Collections.nCopies(commands.size(), refused));
         }
         if (commands.isEmpty()) {
@@ -130,9 +130,8 @@ public final class HostedProduceService implements ProduceService {
 
     /** Clients of Kafka try again: they know this error as one of the disk. */
     private Refusal noRoom(HostedPartition partition) {
-        String why =
-                reserve.of(partition).map(DiskRoom::describe).orElse("The disk had no room for it: send it again.");
-        return new Refusal(Refusal.Reason.DISK_FULL, partition.topicPartition() + " takes no records now: " + why);
+        String why = reserve.of(partition).map(DiskRoom::describe).orElse("The disk was full. Retry the request.");
+        return new Refusal(Refusal.Reason.DISK_FULL, partition.topicPartition() + " is rejecting writes: " + why);
     }
 
     @Override
@@ -150,7 +149,8 @@ public final class HostedProduceService implements ProduceService {
 
     private static Refusal notForClients(TopicPartition partition) {
         return new Refusal(
-                Refusal.Reason.INVALID_TOPIC, partition + " is internal: only the cluster itself writes to it");
+                Refusal.Reason.INVALID_TOPIC,
+                partition + " belongs to an internal topic, which only brokers can write to");
     }
 
     static List<Outcome<AppendReply>> replies(List<AppendOutcome> outcomes) {
@@ -173,7 +173,8 @@ public final class HostedProduceService implements ProduceService {
         if (outcome instanceof AppendOutcome.Forgotten) {
             // Producers take this for a success without an offset.
             return Outcome.refused(
-                    Refusal.Reason.DUPLICATE_SEQUENCE, "written before, at an offset that is not remembered any more");
+                    Refusal.Reason.DUPLICATE_SEQUENCE,
+                    "the batch is a duplicate, and its original offset is no longer known");
         }
         return new Outcome.Refused<>(((AppendOutcome.Refused) outcome).refusal());
     }

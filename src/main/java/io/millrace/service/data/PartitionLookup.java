@@ -40,15 +40,16 @@ final class PartitionLookup {
                 byId ? cluster.image().topic(topicId) : cluster.image().topic(topic);
         if (registration.isEmpty()) {
             return byId && topic.isEmpty()
-                    ? new Refusal(Refusal.Reason.UNKNOWN_TOPIC_ID, "no topic has the id " + topicId)
-                    : new Refusal(Refusal.Reason.UNKNOWN_TOPIC_OR_PARTITION, "there is no topic " + topic);
+                    ? new Refusal(Refusal.Reason.UNKNOWN_TOPIC_ID, "topic ID " + topicId + " does not exist")
+                    : new Refusal(Refusal.Reason.UNKNOWN_TOPIC_OR_PARTITION, "topic " + topic + " does not exist");
         }
         String name = registration.get().name();
         int count = registration.get().partitions().size();
         if (partition < 0 || partition >= count) {
             return new Refusal(
                     Refusal.Reason.UNKNOWN_TOPIC_OR_PARTITION,
-                    name + " has no partition " + partition + ", it has " + count);
+                    "partition " + partition + " of topic " + name + " does not exist; the partition count is "
+                            + count);
         }
         return registration
                 .get()
@@ -57,8 +58,8 @@ final class PartitionLookup {
                 .withoutLeader(name)
                 .orElseGet(() -> new Refusal(
                         Refusal.Reason.NOT_LEADER,
-                        name + "-" + partition
-                                + " is not served by this node: refresh the metadata and try its leader"));
+                        "this broker is not the leader of " + name + "-" + partition
+                                + "; refresh metadata and retry on the leader"));
     }
 
     /** The partition with what it serves now, or why a client with this epoch is not served. */
@@ -83,7 +84,7 @@ final class PartitionLookup {
         return othersInSync
                 ? new Refusal(
                         Refusal.Reason.STORAGE_ERROR,
-                        damage.message() + " Another replica takes over: read again after refreshing the metadata.")
+                        damage.message() + " Leadership is moving to another replica. Refresh metadata and retry.")
                 : damage;
     }
 
@@ -105,7 +106,7 @@ final class PartitionLookup {
         boolean fenced = currentLeaderEpoch < snapshot.leaderEpoch();
         return Optional.of(new Refusal(
                 fenced ? Refusal.Reason.FENCED_LEADER_EPOCH : Refusal.Reason.UNKNOWN_LEADER_EPOCH,
-                hosted.topicPartition() + " is in leader epoch " + snapshot.leaderEpoch() + ", the request speaks of "
-                        + currentLeaderEpoch));
+                hosted.topicPartition() + " has leader epoch " + snapshot.leaderEpoch()
+                        + ", but the request has leader epoch " + currentLeaderEpoch));
     }
 }

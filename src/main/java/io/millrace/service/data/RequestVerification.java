@@ -89,7 +89,7 @@ final class RequestVerification implements TransactionVerifier {
     }
 
     private String unverified(Refusal refusal) {
-        return "transaction '" + transaction.transactionalId() + "' could not be verified, send again: "
+        return "transaction '" + transaction.transactionalId() + "' could not be verified; retry the request: "
                 + refusal.message();
     }
 }

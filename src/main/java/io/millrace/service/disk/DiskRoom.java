@@ -33,10 +33,12 @@ public record DiskRoom(String place, long usableBytes, long minFreeBytes) {
 
     /** What is the matter and what to do, for a person. */
     public String describe() {
-        return place + " has " + megabytes(usableBytes) + " left, and disk.min.free.bytes keeps "
+        return place + " has " + megabytes(usableBytes) + " free, and disk.min.free.bytes reserves "
                 + megabytes(minFreeBytes)
-                + " free: producers are " + (refuses() ? "refused" : "slowed down, and will be refused")
-                + ". Delete topics or records, shorten retention, or make the disk larger.";
+                + (refuses()
+                        ? ". Produce requests are rejected"
+                        : ". Producers are throttled, and will be rejected at that limit")
+                + ". Delete topics or records, reduce retention, or enlarge the disk.";
     }
 
     private static String megabytes(long bytes) {

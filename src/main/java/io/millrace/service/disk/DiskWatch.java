@@ -122,7 +122,7 @@ public final class DiskWatch implements FigureSource {
         workers.run(this::lookAround)
                 .onSuccess(shortages -> shortages.forEach((leader, parts) ->
                         peers.call(leader, ShortageCall.KIND, new Shortage(nodeId, parts), INTERVAL_MS)))
-                .onFailure(failure -> log.debug("No look at the disks", failure))
+                .onFailure(failure -> log.debug("Failed to check free disk space", failure))
                 .onComplete(ended -> looking.set(false));
     }
 
@@ -133,7 +133,7 @@ public final class DiskWatch implements FigureSource {
         long kept = minFreeBytes.getAsLong();
         for (LogDirState directory : directories) {
             if (directory.offlineReason().isEmpty() && DiskRoom.isLittle(directory.usableBytes(), kept)) {
-                String place = directory.path() + " of node " + nodeId;
+                String place = "Log directory " + directory.path() + " on broker " + nodeId;
                 here.put(directory.path(), new DiskRoom(place, directory.usableBytes(), kept));
             }
         }
@@ -150,7 +150,8 @@ public final class DiskWatch implements FigureSource {
         Optional<DiskRoom> before = reserve.of(path);
         if (!before.map(DiskRoom::refuses).equals(now.map(DiskRoom::refuses))) {
             now.ifPresentOrElse(
-                    room -> log.warn("{}", room.describe()), () -> log.info("{} has room for producers again", path));
+                    room -> log.warn("{}", room.describe()),
+                    () -> log.info("Log directory {} has enough free space for producers again", path));
         }
     }
 
@@ -206,25 +207,25 @@ public final class DiskWatch implements FigureSource {
     @Override
     public void addTo(Exposition out) {
         List<LogDirState> seen = directories;
-        out.gauge("millrace_disk_usable_bytes", "Room that is left on the disk of a log directory");
+        out.gauge("millrace_disk_usable_bytes", "Free space on the disk of a log directory, in bytes");
         for (LogDirState directory : seen) {
             if (directory.offlineReason().isEmpty()) {
                 out.sample(
                         directory.usableBytes(), "directory", directory.path().toString());
             }
         }
-        out.gauge("millrace_disk_min_free_bytes", "Room that producers have to leave free (disk.min.free.bytes)")
+        out.gauge("millrace_disk_min_free_bytes", "Disk space that producers cannot use (disk.min.free.bytes)")
                 .sample(minFreeBytes.getAsLong());
         out.gauge(
                 "millrace_disk_producers_slowed",
-                "Whether producers are slowed down (1) or refused (2), because little is left on the disk");
+                "Whether producers are throttled (1) or rejected (2) because of low disk space");
         for (LogDirState directory : seen) {
             int state = reserve.of(directory.path())
                     .map(room -> room.refuses() ? 2 : 1)
                     .orElse(0);
             out.sample(state, "directory", directory.path().toString());
         }
-        out.counter("millrace_disk_refused_appends_total", "Appends that were refused to keep disks from filling up")
+        out.counter("millrace_disk_refused_appends_total", "Appends rejected because of low disk space")
                 .sample(reserve.refusedAppends());
     }
 }

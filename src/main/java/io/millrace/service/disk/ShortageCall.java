@@ -44,7 +44,7 @@ final class ShortageCall {
     private static int count(DataInput in) throws IOException {
         int count = in.readInt();
         if (count < 0 || count > MOST) {
-            throw new IOException(count + " parts of a shortage");
+            throw new IOException("invalid count " + count + " in a low disk space report");
         }
         return count;
     }

@@ -16,18 +16,19 @@ public final class FlushFigures implements FigureSource {
     @Override
     public void addTo(Exposition out) {
         Latency latency = meter.latency();
-        out.gauge("kafka_log_logflushstats_logflushrateandtimems", "Time of a group commit since the start, in ms")
+        out.gauge("kafka_log_logflushstats_logflushrateandtimems", "Group commit latency since startup, in ms")
                 .sample(latency.quantileMs(0.5), "quantile", "0.50")
                 .sample(latency.quantileMs(0.99), "quantile", "0.99");
-        out.counter("kafka_log_logflushstats_logflushrateandtimems_count", "Group commits")
+        out.counter("kafka_log_logflushstats_logflushrateandtimems_count", "Number of group commits")
                 .sample(latency.count());
-        out.gauge("millrace_flush_batch_bytes", "Bytes of a group commit since the start")
+        out.gauge("millrace_flush_batch_bytes", "Group commit size since startup, in bytes")
                 .sample(meter.sizeQuantileBytes(0.5), "quantile", "0.50")
                 .sample(meter.sizeQuantileBytes(0.99), "quantile", "0.99");
-        out.counter("millrace_flush_seconds_total", "Time in group commits").sample(latency.sumSeconds());
-        out.counter("millrace_flush_bytes_total", "Bytes made durable by group commits")
+        out.counter("millrace_flush_seconds_total", "Time spent in group commits")
+                .sample(latency.sumSeconds());
+        out.counter("millrace_flush_bytes_total", "Bytes flushed by group commits")
                 .sample(meter.bytes());
-        out.counter("millrace_flush_logs_total", "Logs that group commits flushed")
+        out.counter("millrace_flush_logs_total", "Logs flushed by group commits")
                 .sample(meter.logs());
     }
 }

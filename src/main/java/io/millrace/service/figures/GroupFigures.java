@@ -79,17 +79,17 @@ public final class GroupFigures implements FigureSource {
                 .toList();
         UnavailablePartitions unknown = unavailable.get();
         List<OfTopic> topics = most(groups, GroupFigures::byTopic, OfTopic::lag);
-        out.gauge("kafka_consumergroup_lag_sum", "Records of a topic that a group has not consumed");
+        out.gauge("kafka_consumergroup_lag_sum", "Consumer group lag on a topic, in records");
         topics.stream()
                 .filter(one -> !unknown.hasAnyOf(one.topic()))
                 .forEach(one -> out.sample(one.lag(), "consumergroup", one.groupId(), "topic", one.topic()));
-        out.gauge("kafka_consumergroup_current_offset_sum", "Committed positions in a topic, added up");
+        out.gauge("kafka_consumergroup_current_offset_sum", "Sum of a group's committed offsets on a topic");
         topics.forEach(one -> out.sample(one.committed(), "consumergroup", one.groupId(), "topic", one.topic()));
         out.gauge("kafka_consumergroup_lag_seconds_max", "Age of the oldest record that a group has not consumed");
         groups.stream()
                 .filter(group -> group.hasLag() && !unknown.affect(group, topic -> true))
                 .forEach(group -> out.sample(group.lagMs(topic -> true) / 1e3, "consumergroup", group.groupId()));
-        out.gauge("kafka_consumergroup_members", "Members of a group");
+        out.gauge("kafka_consumergroup_members", "Number of members in a group");
         groups.forEach(group -> out.sample(group.members(), "consumergroup", group.groupId()));
         ofPartitions(out, groups, unknown);
         alerts(out);
@@ -122,7 +122,7 @@ public final class GroupFigures implements FigureSource {
     private void alerts(Exposition out) {
         Map<Kind, Long> standing =
                 insight.alerts().stream().collect(Collectors.groupingBy(GroupAlert::kind, Collectors.counting()));
-        out.gauge("millrace_group_alerts", "Alerts that stand about groups coordinated here: /admin/alerts names them");
+        out.gauge("millrace_group_alerts", "Active alerts for groups that this broker coordinates; see /admin/alerts");
         for (Kind kind : Kind.values()) {
             out.sample(standing.getOrDefault(kind, 0L), "kind", kind.label());
         }
@@ -136,11 +136,13 @@ public final class GroupFigures implements FigureSource {
         List<One> known = most.stream()
                 .filter(one -> !unknown.has(one.partition().partition()))
                 .toList();
-        out.gauge("kafka_consumergroup_lag", "Records that a group has not consumed; partitions with the most");
+        out.gauge("kafka_consumergroup_lag", "Consumer group lag in records, for the partitions with the most lag");
         known.forEach(one -> out.sample(one.lag(), one.labels()));
-        out.gauge("kafka_consumergroup_lag_seconds", "Age of the first of them; partitions with the most lag");
+        out.gauge(
+                "kafka_consumergroup_lag_seconds",
+                "Age of the oldest unconsumed record, for the partitions with the most lag");
         known.forEach(one -> out.sample(one.partition().lagMs() / 1e3, one.labels()));
-        out.gauge("kafka_consumergroup_current_offset", "Committed position; partitions with the most lag");
+        out.gauge("kafka_consumergroup_current_offset", "Committed offset, for the partitions with the most lag");
         most.forEach(one -> out.sample(one.partition().committed(), one.labels()));
     }
 }

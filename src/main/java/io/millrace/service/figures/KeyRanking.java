@@ -55,11 +55,13 @@ public final class KeyRanking {
         if (hosted.isEmpty()) {
             return Future.succeededFuture(Outcome.refused(
                     Refusal.Reason.NOT_LEADER,
-                    topic.name() + "-" + partition + " is not led by this node: try again."));
+                    "This broker is not the leader of " + topic.name() + "-" + partition + ". Retry the request."));
         }
         if (!searching.compareAndSet(false, true)) {
             return Future.succeededFuture(Outcome.refused(
-                    Refusal.Reason.THROTTLED, "This node ranks keys already, one partition at a time: try again."));
+                    Refusal.Reason.THROTTLED,
+                    "This broker is already counting the keys of a partition, and handles one at a time. Retry"
+                            + " shortly."));
         }
         return coldReads.run(() -> rank(hosted.get(), maxBytes, limit)).onComplete(ended -> searching.set(false));
     }
@@ -70,7 +72,7 @@ public final class KeyRanking {
         } catch (IOException | CorruptRecordException unreadable) {
             return Outcome.refused(
                     Refusal.Reason.STORAGE_ERROR,
-                    hosted.topicPartition() + " cannot be read: " + unreadable.getMessage());
+                    "Failed to read " + hosted.topicPartition() + ": " + unreadable.getMessage());
         }
     }
 

@@ -153,7 +153,7 @@ public final class LocalReplicas {
                     .lookup()
                     .expiring(config, hosted.snapshot().highWatermark().offset());
         } catch (IOException unreadable) {
-            throw new UncheckedIOException(hosted.topicPartition() + ": cannot look at the segments", unreadable);
+            throw new UncheckedIOException(hosted.topicPartition() + ": failed to list segments", unreadable);
         }
     }
 
@@ -163,7 +163,7 @@ public final class LocalReplicas {
         if (hosted.isEmpty()) {
             return Future.succeededFuture(Outcome.refused(
                     Refusal.Reason.UNKNOWN_TOPIC_OR_PARTITION,
-                    topic.name() + "-" + partition + " has no replica on this node."));
+                    topic.name() + "-" + partition + " has no replica on this broker."));
         }
         return coldReads.run(() -> {
             try {
@@ -171,7 +171,7 @@ public final class LocalReplicas {
             } catch (IOException unreadable) {
                 return Outcome.refused(
                         Refusal.Reason.STORAGE_ERROR,
-                        topic.name() + "-" + partition + ": cannot look at the segments in "
+                        topic.name() + "-" + partition + ": failed to list segments in "
                                 + hosted.get().log().directory() + ": " + unreadable.getMessage());
             }
         });

@@ -47,7 +47,7 @@ public final class LogTimes {
             long[] times = hosted.log().timeline().firstAndLast();
             return times[0] < 0 ? Optional.empty() : Optional.of(new Span(times[0], times[1]));
         } catch (IOException unreadable) {
-            throw new UncheckedIOException(hosted.topicPartition() + ": cannot look at timestamps", unreadable);
+            throw new UncheckedIOException(hosted.topicPartition() + ": failed to read timestamps", unreadable);
         }
     }
 
@@ -59,7 +59,8 @@ public final class LogTimes {
                 try {
                     hosted.log().timeline().count(fromMs, bucketMs, counts);
                 } catch (IOException unreadable) {
-                    throw new UncheckedIOException(hosted.topicPartition() + ": cannot count by time", unreadable);
+                    throw new UncheckedIOException(
+                            hosted.topicPartition() + ": failed to count records by timestamp", unreadable);
                 }
             }
             return counts;

@@ -72,7 +72,7 @@ public final class NodeHistory {
             return; // A disk hangs: better no sample than a queue of them.
         }
         workers.run(this::sample)
-                .onFailure(failure -> log.debug("No sample of this node", failure))
+                .onFailure(failure -> log.debug("Failed to sample broker metrics", failure))
                 .onComplete(ended -> sampling.set(false));
     }
 

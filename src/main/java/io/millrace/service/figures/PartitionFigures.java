@@ -61,11 +61,11 @@ public final class PartitionFigures implements FigureSource {
         ClusterImage image = cluster.image();
         QuorumStatus status = quorum.get();
         boolean reports = status.isReporter(image, nodeId);
-        out.gauge("kafka_brokers", "Brokers that may lead; said by the controller");
+        out.gauge("kafka_brokers", "Number of active brokers, reported by the controller");
         if (reports) {
             out.sample(status.activeBrokers(image));
         }
-        out.gauge("kafka_topic_partitions", "Partitions of a topic; said by the controller");
+        out.gauge("kafka_topic_partitions", "Number of partitions of a topic, reported by the controller");
         if (reports) {
             image.topicsByName().values().stream()
                     .limit(maxSeries)
@@ -99,37 +99,37 @@ public final class PartitionFigures implements FigureSource {
         family(
                 out,
                 prefix + "current_offset",
-                "Next offset that consumers will see",
+                "High watermark",
                 led,
                 one -> one.hosted().snapshot().highWatermark().offset());
         family(
                 out,
                 prefix + "oldest_offset",
-                "First offset that there is",
+                "Earliest available offset",
                 led,
                 one -> one.hosted().firstOffset());
         family(
                 out,
                 prefix + "replicas",
-                "Replicas",
+                "Number of replicas",
                 led,
                 one -> one.partition().replicas().size());
         family(
                 out,
                 prefix + "in_sync_replica",
-                "Replicas in sync",
+                "Number of in-sync replicas",
                 led,
                 one -> one.isr().inSync());
         family(
                 out,
                 prefix + "leader",
-                "Broker that leads",
+                "Broker ID of the leader",
                 led,
                 one -> one.partition().leader());
         family(
                 out,
                 prefix + "leader_is_preferred",
-                "1 if that is the first replica",
+                "1 if the leader is the preferred replica",
                 led,
                 one -> one.partition().leader()
                                 == one.partition().targetReplicas().get(0)
@@ -138,7 +138,7 @@ public final class PartitionFigures implements FigureSource {
         family(
                 out,
                 prefix + "under_replicated_partition",
-                "1 if replicas are not in sync",
+                "1 if the partition is under-replicated",
                 led,
                 one -> one.isr().underReplicated() ? 1 : 0);
     }
@@ -148,25 +148,25 @@ public final class PartitionFigures implements FigureSource {
         family(
                 out,
                 prefix + "underreplicated",
-                "1 if replicas are not in sync",
+                "1 if the partition is under-replicated",
                 led,
                 one -> one.isr().underReplicated() ? 1 : 0);
         family(
                 out,
                 prefix + "underminisr",
-                "1 if too few are in sync for acks=all",
+                "1 if the ISR is smaller than min.insync.replicas",
                 led,
                 one -> one.isr().underMinIsr() ? 1 : 0);
         family(
                 out,
                 prefix + "atminisr",
-                "1 if just enough are in sync for acks=all",
+                "1 if the ISR size equals min.insync.replicas",
                 led,
                 one -> one.isr().atMinIsr() ? 1 : 0);
     }
 
     private static void family(Exposition out, String name, String help, List<Led> led, ToLongFunction<Led> figure) {
-        out.gauge(name, help + "; partitions led here");
+        out.gauge(name, help + ", for partitions led by this broker");
         led.forEach(one -> out.sample(
                 figure.applyAsLong(one),
                 "topic",

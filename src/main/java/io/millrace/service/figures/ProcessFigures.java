@@ -17,30 +17,32 @@ public final class ProcessFigures implements FigureSource {
     public void addTo(Exposition out) {
         memory(out);
         files(out);
-        out.counter("jvm_gc_collection_seconds_count", "Collections");
+        out.counter("jvm_gc_collection_seconds_count", "Number of garbage collections");
         for (GarbageCollectorMXBean collector : ManagementFactory.getGarbageCollectorMXBeans()) {
             out.sample(collector.getCollectionCount(), "gc", collector.getName());
         }
-        out.counter("jvm_gc_collection_seconds_sum", "Time in collections");
+        out.counter("jvm_gc_collection_seconds_sum", "Time spent in garbage collection");
         for (GarbageCollectorMXBean collector : ManagementFactory.getGarbageCollectorMXBeans()) {
             out.sample(collector.getCollectionTime() / 1e3, "gc", collector.getName());
         }
         ThreadMXBean threads = ManagementFactory.getThreadMXBean();
-        out.gauge("jvm_threads_current", "Threads").sample(threads.getThreadCount());
+        out.gauge("jvm_threads_current", "Number of threads").sample(threads.getThreadCount());
         RuntimeMXBean runtime = ManagementFactory.getRuntimeMXBean();
-        out.gauge("process_start_time_seconds", "When the process was started").sample(runtime.getStartTime() / 1e3);
+        out.gauge("process_start_time_seconds", "Start time of the process, in seconds since the Unix epoch")
+                .sample(runtime.getStartTime() / 1e3);
         ProcessHandle.current()
                 .info()
                 .totalCpuDuration()
-                .ifPresent(spent -> out.counter("process_cpu_seconds_total", "Processor time of the process")
+                .ifPresent(spent -> out.counter("process_cpu_seconds_total", "CPU time used by the process")
                         .sample(spent.toMillis() / 1e3));
     }
 
     /** As Prometheus' own clients name them. */
     private static void files(Exposition out) {
         if (ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix) {
-            out.gauge("process_open_fds", "Open files and sockets").sample(unix.getOpenFileDescriptorCount());
-            out.gauge("process_max_fds", "Files and sockets that may be open").sample(unix.getMaxFileDescriptorCount());
+            out.gauge("process_open_fds", "Number of open file descriptors").sample(unix.getOpenFileDescriptorCount());
+            out.gauge("process_max_fds", "Maximum number of open file descriptors")
+                    .sample(unix.getMaxFileDescriptorCount());
         }
     }
 
@@ -51,10 +53,10 @@ public final class ProcessFigures implements FigureSource {
         out.gauge("jvm_memory_bytes_used", "Memory in use")
                 .sample(heap.getUsed(), "area", "heap")
                 .sample(other.getUsed(), "area", "nonheap");
-        out.gauge("jvm_memory_bytes_max", "Memory there may be, -1 for no bound")
+        out.gauge("jvm_memory_bytes_max", "Maximum memory, or -1 if unlimited")
                 .sample(heap.getMax(), "area", "heap")
                 .sample(other.getMax(), "area", "nonheap");
-        out.gauge("jvm_buffer_pool_used_bytes", "Memory of buffers outside of the heap");
+        out.gauge("jvm_buffer_pool_used_bytes", "Memory used by off-heap buffers");
         for (BufferPoolMXBean pool : ManagementFactory.getPlatformMXBeans(BufferPoolMXBean.class)) {
             out.sample(pool.getMemoryUsed(), "pool", pool.getName());
         }

@@ -14,10 +14,11 @@ public final class QueueFigures implements FigureSource {
 
     @Override
     public void addTo(Exposition out) {
-        out.gauge("millrace_partition_queue_commands", "Appends that wait for the owners of their partitions")
+        out.gauge("millrace_partition_queue_commands", "Appends queued for partition threads")
                 .sample(instances.queuedCommands());
-        out.gauge("millrace_partition_queue_bytes", "Bytes of these appends").sample(instances.queuedBytes());
-        out.gauge("millrace_partition_instances_partitions", "Partitions of each verticle instance");
+        out.gauge("millrace_partition_queue_bytes", "Bytes of appends queued for partition threads")
+                .sample(instances.queuedBytes());
+        out.gauge("millrace_partition_instances_partitions", "Number of partitions per verticle instance");
         List<Integer> partitions = instances.partitions();
         for (int number = 0; number < partitions.size(); number++) {
             out.sample(partitions.get(number), "instance", Integer.toString(number));

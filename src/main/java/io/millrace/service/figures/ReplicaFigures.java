@@ -80,23 +80,23 @@ public final class ReplicaFigures implements FigureSource, ImageListener {
         QuorumStatus status = quorum.get();
         ReplicaCounts counts = ReplicaCounts.of(image, status, nodeId, minInsyncReplicas);
         replicaFamilies(out, counts);
-        out.counter("kafka_server_replicamanager_isrshrinks_total", "In-sync sets led here that became smaller")
+        out.counter("kafka_server_replicamanager_isrshrinks_total", "ISR shrinks of partitions led by this broker")
                 .sample(shrinks.sum());
-        out.counter("kafka_server_replicamanager_isrexpands_total", "In-sync sets led here that became larger")
+        out.counter("kafka_server_replicamanager_isrexpands_total", "ISR expansions of partitions led by this broker")
                 .sample(expands.sum());
-        out.counter("kafka_controller_controllerstats_leaderelectionrateandtimems_count", "Changes of leaders seen")
+        out.counter("kafka_controller_controllerstats_leaderelectionrateandtimems_count", "Leader changes observed")
                 .sample(elections.sum());
         out.counter(
                         "kafka_controller_controllerstats_uncleanleaderelections_total",
-                        "Leaders that were not in sync; counted by the controller")
+                        "Unclean leader elections, reported by the controller")
                 .sample(uncleanElections.sum());
-        out.gauge("kafka_controller_kafkacontroller_activecontrollercount", "1 on the node that is the controller")
+        out.gauge("kafka_controller_kafkacontroller_activecontrollercount", "1 if this broker is the active controller")
                 .sample(status.isController(image, nodeId) ? 1 : 0);
         out.gauge(
                         "millrace_quorum",
-                        "1 while this node is connected to a majority of the nodes; at 0 it rejects writes")
+                        "1 while this broker is connected to a majority of the nodes; at 0 it rejects writes")
                 .sample(status.isLost() ? 0 : 1);
-        out.gauge("millrace_unreachable_nodes", "Registered nodes that this node is not connected to")
+        out.gauge("millrace_unreachable_nodes", "Registered nodes that this broker cannot reach")
                 .sample(status.unreachable().size());
         controllerFamilies(out, image, counts, status);
         lag(out);
@@ -104,15 +104,19 @@ public final class ReplicaFigures implements FigureSource, ImageListener {
 
     private static void replicaFamilies(Exposition out, ReplicaCounts counts) {
         String prefix = "kafka_server_replicamanager_";
-        out.gauge(prefix + "partitioncount", "Replicas on this node").sample(counts.replicas());
-        out.gauge(prefix + "leadercount", "Partitions led by this node").sample(counts.leads());
-        out.gauge(prefix + "underreplicatedpartitions", "Partitions led here with replicas that are not in sync")
+        out.gauge(prefix + "partitioncount", "Replicas on this broker").sample(counts.replicas());
+        out.gauge(prefix + "leadercount", "Partitions led by this broker").sample(counts.leads());
+        out.gauge(prefix + "underreplicatedpartitions", "Under-replicated partitions led by this broker")
                 .sample(counts.underReplicated());
-        out.gauge(prefix + "underminisrpartitioncount", "Partitions led here with too few in sync for acks=all")
+        out.gauge(
+                        prefix + "underminisrpartitioncount",
+                        "Partitions led by this broker whose ISR is smaller than min.insync.replicas")
                 .sample(counts.underMinIsr());
-        out.gauge(prefix + "atminisrpartitioncount", "Partitions led here with just enough in sync for acks=all")
+        out.gauge(
+                        prefix + "atminisrpartitioncount",
+                        "Partitions led by this broker whose ISR size equals min.insync.replicas")
                 .sample(counts.atMinIsr());
-        out.gauge(prefix + "reassigningpartitions", "Partitions led here that move")
+        out.gauge(prefix + "reassigningpartitions", "Partitions led by this broker that are being reassigned")
                 .sample(counts.reassigning());
     }
 
@@ -120,19 +124,20 @@ public final class ReplicaFigures implements FigureSource, ImageListener {
     private void controllerFamilies(Exposition out, ClusterImage image, ReplicaCounts counts, QuorumStatus status) {
         boolean reports = status.isReporter(image, nodeId);
         String prefix = "kafka_controller_kafkacontroller_";
-        out.gauge(prefix + "offlinepartitionscount", "Partitions without a leader; said by the controller")
+        out.gauge(prefix + "offlinepartitionscount", "Partitions without a leader, reported by the controller")
                 .sample(reports ? counts.leaderless() : 0);
-        out.gauge(prefix + "preferredreplicaimbalancecount", "Partitions not led by their first replica")
+        out.gauge(prefix + "preferredreplicaimbalancecount", "Partitions not led by their preferred replica")
                 .sample(reports ? counts.notPreferred() : 0);
-        out.gauge(prefix + "globaltopiccount", "Topics of the cluster")
+        out.gauge(prefix + "globaltopiccount", "Topics in the cluster")
                 .sample(reports ? image.topicsByName().size() : 0);
-        out.gauge(prefix + "globalpartitioncount", "Partitions of the cluster")
+        out.gauge(prefix + "globalpartitioncount", "Partitions in the cluster")
                 .sample(reports ? counts.partitions() : 0);
         long active = status.activeBrokers(image);
-        out.gauge(prefix + "activebrokercount", "Brokers that may lead").sample(reports ? active : 0);
-        out.gauge(prefix + "fencedbrokercount", "Brokers that may not lead")
+        out.gauge(prefix + "activebrokercount", "Active brokers, which can lead partitions")
+                .sample(reports ? active : 0);
+        out.gauge(prefix + "fencedbrokercount", "Fenced brokers, which cannot lead partitions")
                 .sample(reports ? image.brokers().size() - active : 0);
-        out.gauge("millrace_metadata_version", "Version of the metadata this node acts on")
+        out.gauge("millrace_metadata_version", "Version of the metadata image that this broker has applied")
                 .sample(image.version());
     }
 
@@ -151,11 +156,13 @@ public final class ReplicaFigures implements FigureSource, ImageListener {
                 offline++;
             }
         }
-        out.gauge("kafka_server_replicafetchermanager_maxlag", "Records a follower here is behind its leader, at most")
+        out.gauge(
+                        "kafka_server_replicafetchermanager_maxlag",
+                        "Maximum lag of a follower replica on this broker, in records")
                 .sample(most, "clientId", "Replica");
-        out.gauge("millrace_replicas_following", "Replicas here that follow a leader")
+        out.gauge("millrace_replicas_following", "Follower replicas on this broker")
                 .sample(following);
-        out.gauge("kafka_server_replicamanager_offlinereplicacount", "Replicas here that are not served")
+        out.gauge("kafka_server_replicamanager_offlinereplicacount", "Offline replicas on this broker")
                 .sample(offline);
     }
 }

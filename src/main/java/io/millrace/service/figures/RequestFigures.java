@@ -30,19 +30,21 @@ public final class RequestFigures implements FigureSource {
         List<Meter> used = requests.all().stream()
                 .filter(meter -> meter.latency().count() > 0)
                 .toList();
-        out.counter("kafka_network_requestmetrics_requests_total", "Requests that were answered");
+        out.counter("kafka_network_requestmetrics_requests_total", "Completed requests");
         used.forEach(meter -> out.sample(meter.latency().count(), "request", meter.name()));
-        out.counter("kafka_network_requestmetrics_errors_total", "Requests that failed because of a bug");
+        out.counter("kafka_network_requestmetrics_errors_total", "Requests that failed with an internal error");
         used.forEach(meter -> out.sample(meter.bugs(), "request", meter.name()));
-        out.counter("kafka_network_requestmetrics_totaltimems_sum", "Time until the answers were made");
+        out.counter("kafka_network_requestmetrics_totaltimems_sum", "Total time until responses were ready, in ms");
         used.forEach(meter -> out.sample(meter.latency().sumSeconds() * 1e3, "request", meter.name()));
-        out.gauge("kafka_network_requestmetrics_totaltimems", "Time until an answer was made since the start, in ms");
+        out.gauge(
+                "kafka_network_requestmetrics_totaltimems",
+                "Request latency until the response is ready, since startup, in ms");
         for (Meter meter : used) {
             out.sample(meter.latency().quantileMs(0.5), "request", meter.name(), "quantile", "0.50");
             out.sample(meter.latency().quantileMs(0.99), "request", meter.name(), "quantile", "0.99");
         }
-        out.gauge("kafka_server_socket_server_metrics_connection_count", "Connections of Kafka clients")
+        out.gauge("kafka_server_socket_server_metrics_connection_count", "Kafka client connections")
                 .sample(connections.getAsInt());
-        out.gauge("millrace_request_bytes", "Bytes that requests hold").sample(requestBytes.getAsLong());
+        out.gauge("millrace_request_bytes", "Memory held by requests, in bytes").sample(requestBytes.getAsLong());
     }
 }

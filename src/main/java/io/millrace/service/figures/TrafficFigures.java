@@ -61,12 +61,12 @@ public final class TrafficFigures implements FigureSource {
                         .reversed())
                 .limit(maxPartitions * 20L)
                 .toList();
-        family(out, "messagesin_total", "Records appended by clients", all, shown, Counts::recordsIn);
-        family(out, "bytesin_total", "Bytes appended by clients", all, shown, Counts::bytesIn);
-        family(out, "bytesout_total", "Bytes read by clients", all, shown, Counts::bytesOut);
-        family(out, "totalproducerequests_total", "Appends to partitions", all, shown, Counts::appends);
-        family(out, "failedproducerequests_total", "Appends that failed", all, shown, Counts::failedAppends);
-        family(out, "totalfetchrequests_total", "Reads of partitions", all, shown, Counts::fetches);
+        family(out, "messagesin_total", "Records produced by clients", all, shown, Counts::recordsIn);
+        family(out, "bytesin_total", "Bytes produced by clients", all, shown, Counts::bytesIn);
+        family(out, "bytesout_total", "Bytes fetched by clients", all, shown, Counts::bytesOut);
+        family(out, "totalproducerequests_total", "Partition appends", all, shown, Counts::appends);
+        family(out, "failedproducerequests_total", "Failed partition appends", all, shown, Counts::failedAppends);
+        family(out, "totalfetchrequests_total", "Partition fetches", all, shown, Counts::fetches);
     }
 
     private static void family(
@@ -76,7 +76,7 @@ public final class TrafficFigures implements FigureSource {
             Counts all,
             List<Map.Entry<String, Counts>> topics,
             ToLongFunction<Counts> figure) {
-        out.counter("kafka_server_brokertopicmetrics_" + name, help + "; without a topic: all together")
+        out.counter("kafka_server_brokertopicmetrics_" + name, help + "; the series without a topic label is the total")
                 .sample(figure.applyAsLong(all));
         topics.forEach(entry -> out.sample(figure.applyAsLong(entry.getValue()), "topic", entry.getKey()));
     }
@@ -85,25 +85,25 @@ public final class TrafficFigures implements FigureSource {
         family(
                 out,
                 "kafka_log_log_size",
-                "Bytes of the log; hottest partitions",
+                "Log size in bytes, for the busiest partitions",
                 hottest,
                 partition -> partition.log().sizeBytes());
         family(
                 out,
                 "kafka_log_log_logstartoffset",
-                "First offset; hottest partitions",
+                "Log start offset, for the busiest partitions",
                 hottest,
                 partition -> partition.log().logStartOffset());
         family(
                 out,
                 "kafka_log_log_logendoffset",
-                "Next offset; hottest partitions",
+                "Log end offset, for the busiest partitions",
                 hottest,
                 partition -> partition.log().logEnd().offset());
         family(
                 out,
                 "kafka_cluster_partition_highwatermark",
-                "First offset that is not committed; hottest partitions",
+                "High watermark, for the busiest partitions",
                 hottest,
                 partition -> partition.snapshot().highWatermark().offset());
     }

@@ -53,7 +53,7 @@ public final class DeletedTopicOffsets implements ImageListener {
         shard.submit(new ForgetPartitions(deleted)).onSuccess(outcome -> {
             if (outcome instanceof Outcome.Refused<ForgetPartitions.Reply> refused) {
                 log.debug(
-                        "{} keeps offsets of deleted topics, unseen, until they expire: {}",
+                        "{}: failed to remove the offsets of deleted topics. They stay hidden until they expire: {}",
                         shard.topicPartition(),
                         refused.refusal().message());
             }

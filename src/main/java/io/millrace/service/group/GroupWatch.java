@@ -98,10 +98,12 @@ public final class GroupWatch implements GroupInsight {
                         },
                         options)
                 .onFailure(failed -> {
-                    log.error("Monitoring of consumer groups could not be started", failed);
+                    log.error("Failed to start consumer group monitoring", failed);
                     worker.tryFail(failed);
                 });
-        logs.serve().onFailure(failed -> log.error("Other nodes cannot ask this one about its logs", failed));
+        logs.serve()
+                .onFailure(failed ->
+                        log.error("Failed to register the handler for log offset requests from other brokers", failed));
     }
 
     public void stop() {
@@ -117,7 +119,7 @@ public final class GroupWatch implements GroupInsight {
             Future.succeededFuture().compose(begin -> runRound()).onComplete(result -> {
                 running = false;
                 if (result.failed() && !stopped) {
-                    log.error("The lag of the groups on this node could not be checked", result.cause());
+                    log.error("Failed to check the lag of the groups on this broker", result.cause());
                 }
                 publish();
             });
@@ -144,13 +146,13 @@ public final class GroupWatch implements GroupInsight {
         alerts = changes.standing();
         changes.raised().forEach(alert -> log.warn("ALERT {}: {}", alert.kind().label(), alert.message()));
         changes.cleared()
-                .forEach(alert -> log.info("Alert {} is over: {}", alert.kind().label(), alert.message()));
+                .forEach(alert -> log.info("Alert {} resolved: {}", alert.kind().label(), alert.message()));
         events.alerts(changes);
         if (monitored.untrackedWithMembers() > 0 && !warnedOfUntracked) {
             warnedOfUntracked = true;
             log.warn(
-                    "Some groups with members get no alerts: this heap allows alerts for about {} partitions and members of groups."
-                            + " Give the broker more heap (MILLRACE_HEAP).",
+                    "Some active groups are not monitored for alerts, because the heap can track only about {}"
+                            + " group partitions and members. Increase the heap size (MILLRACE_HEAP).",
                     maxTrackedWeight);
         }
     }

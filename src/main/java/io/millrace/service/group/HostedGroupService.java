@@ -34,7 +34,8 @@ public final class HostedGroupService implements GroupService {
                 ? shard.get().submit(command)
                 : Future.succeededFuture(Outcome.refused(
                         Reason.NOT_COORDINATOR,
-                        "This node does not coordinate group '" + groupId + "': ask for its coordinator again."));
+                        "This broker is not the coordinator of group '" + groupId
+                                + "'. Rediscover the coordinator and retry."));
     }
 
     private Optional<CoordinatorShard<GroupEvent>> shardOf(String groupId) {

@@ -37,7 +37,7 @@ final class LogViewMessages {
     private static int count(DataInput in) throws IOException {
         int count = in.readInt();
         if (count < 0 || count > MAX_PLACES) {
-            throw new IOException(count + " places");
+            throw new IOException("invalid partition count " + count);
         }
         return count;
     }

@@ -159,7 +159,7 @@ public final class LogViews {
                         .map(records -> unread(records, hosted.log().config()));
             }
         } catch (IOException unreadable) {
-            log.warn("{}: cannot read what is behind offset {}", hosted.topicPartition(), from, unreadable);
+            log.warn("{}: failed to read the log from offset {}", hosted.topicPartition(), from, unreadable);
             return Optional.empty();
         }
         return Optional.of(new LogView(

@@ -45,7 +45,7 @@ public final class RaisedAlerts {
     public void clear(Kind kind, String groupId) {
         GroupAlert alert = standing.remove(new Subject(kind, groupId));
         if (alert != null) {
-            log.info("Alert {} is over: {}", kind.label(), alert.message());
+            log.info("Alert {} resolved: {}", kind.label(), alert.message());
             events.alerts(new GroupAlerts.Changes(List.of(), List.of(alert), List.of()));
         }
     }

@@ -38,7 +38,8 @@ public final class ConfigService {
                     ConfigType.STRING,
                     "",
                     ValueRule.any(),
-                    "The link by which the topic gets its records from another cluster, as long as it does.")
+                    "The mirror link that replicates this topic from another cluster. Set only while the topic is"
+                            + " being mirrored.")
             .unset();
 
     private final MetadataCommands metadata;
@@ -92,8 +93,8 @@ public final class ConfigService {
                 .<Outcome<List<ConfigValue>>>map(
                         topic -> Outcome.done(Stream.concat(effective(topic).describe().stream(), mirrorLink(topic))
                                 .toList()))
-                .orElseGet(
-                        () -> Outcome.refused(Reason.UNKNOWN_TOPIC_OR_PARTITION, "There is no topic '" + name + "'."));
+                .orElseGet(() ->
+                        Outcome.refused(Reason.UNKNOWN_TOPIC_OR_PARTITION, "Topic '" + name + "' does not exist."));
     }
 
     /** Says of a mirror that it is one; a default, so that nobody who copies settings takes it along. */
@@ -105,7 +106,7 @@ public final class ConfigService {
     /** Configs of a group, whether or not there is one of this name. */
     public Outcome<List<ConfigValue>> describeGroup(String groupId) {
         if (groupId.isEmpty()) {
-            return Outcome.refused(Reason.INVALID_REQUEST, "There are no default configs of all groups: name a group.");
+            return Outcome.refused(Reason.INVALID_REQUEST, "Default group configs are not supported. Specify a group.");
         }
         Map<String, String> overrides =
                 cluster.image().dynamicConfigs().groups().getOrDefault(groupId, Map.of());
@@ -124,7 +125,8 @@ public final class ConfigService {
         if (nodeId != startup.nodeId()) {
             return Outcome.refused(
                     Reason.INVALID_REQUEST,
-                    "This is broker " + startup.nodeId() + ": ask broker " + nodeId + " itself for its configs.");
+                    "This is broker " + startup.nodeId() + ". Send the request for the configs of broker " + nodeId
+                            + " to that broker.");
         }
         BrokerConfig config = effective();
         return Outcome.done(Stream.concat(config.describe().stream(), config.describeKafka().stream())

@@ -82,7 +82,7 @@ public final class CoordinatorLookup {
                 .map(topic -> leader(topic, transactionalId))
                 .orElseGet(() -> Outcome.refused(
                         Reason.TRANSACTIONAL_ID_NOT_FOUND,
-                        "Nobody has used the transactional id '" + transactionalId + "'."));
+                        "Transactional ID '" + transactionalId + "' does not exist."));
     }
 
     private Future<Outcome<BrokerRegistration>> find(String name, InternalTopic wanted, String key) {
@@ -103,7 +103,7 @@ public final class CoordinatorLookup {
                 .<Outcome<BrokerRegistration>>map(Outcome::done)
                 .orElseGet(() -> Outcome.refused(
                         Reason.COORDINATOR_NOT_AVAILABLE,
-                        topic.name() + "-" + shard.partition() + ", which holds '" + key
-                                + "', has no leader: try again shortly."));
+                        topic.name() + "-" + shard.partition() + ", which stores '" + key
+                                + "', has no leader. Retry shortly."));
     }
 }

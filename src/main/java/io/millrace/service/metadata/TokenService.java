@@ -53,7 +53,7 @@ public final class TokenService {
     private static <T> Future<Outcome<T>> off() {
         return Future.succeededFuture(Outcome.refused(
                 Reason.TOKENS_DISABLED,
-                "There are no delegation tokens here: delegation.token.secret.key is not set."));
+                "Delegation tokens are disabled because delegation.token.secret.key is not set."));
     }
 
     /** What a client needs beside the token's id to log in with it. */

@@ -44,7 +44,7 @@ public final class TokenUpkeep {
             metadata.submit(state -> TokenDecisions.removeExpired(state, nowMs)).onSuccess(outcome -> {
                 if (outcome instanceof Outcome.Refused<Integer> refused) {
                     log.warn(
-                            "Expired delegation tokens are kept for now: {}",
+                            "Failed to remove expired delegation tokens: {}",
                             refused.refusal().message());
                 }
             });

@@ -68,7 +68,6 @@ public final class TopicAutoCreation {
     private static Outcome<TopicRegistration> unknown(String name) {
         return Outcome.refused(
                 Reason.UNKNOWN_TOPIC_OR_PARTITION,
-                "There is no topic '" + name
-                        + "'. Create it, or have topics created by their first use (auto.create.topics.enable).");
+                "Topic '" + name + "' does not exist. Create it, or enable auto.create.topics.enable.");
     }
 }

@@ -88,13 +88,13 @@ public final class HostedLogDirService implements LogDirService {
                 .flatMap(topic -> partitions.find(topic.id(), partition.partition()));
         if (hosted.isEmpty()) {
             return Future.succeededFuture(Outcome.refused(
-                    Refusal.Reason.UNKNOWN_TOPIC_OR_PARTITION, partition + " has no replica on this node"));
+                    Refusal.Reason.UNKNOWN_TOPIC_OR_PARTITION, partition + " has no replica on this broker"));
         }
         return mover.move(hosted.get(), move.target())
                 .map(begun -> Outcome.done(move.target()))
                 .recover(failure -> Future.succeededFuture(Outcome.refused(
                         Refusal.Reason.STORAGE_ERROR,
-                        partition + " cannot move to " + move.target() + ": " + failure.getMessage())));
+                        "Failed to move " + partition + " to " + move.target() + ": " + failure.getMessage())));
     }
 
     private Optional<Refusal> refusal(Path target) {
@@ -103,7 +103,7 @@ public final class HostedLogDirService implements LogDirService {
                 .findFirst();
         if (directory.isEmpty()) {
             return Optional.of(
-                    new Refusal(Refusal.Reason.LOG_DIR_NOT_FOUND, target + " is not one of this node's log.dirs"));
+                    new Refusal(Refusal.Reason.LOG_DIR_NOT_FOUND, target + " is not in this broker's log.dirs"));
         }
         return directory
                 .get()

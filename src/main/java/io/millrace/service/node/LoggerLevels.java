@@ -36,13 +36,13 @@ public final class LoggerLevels {
     /** Whether a level could be set. */
     public Outcome<String> check(String name, String level) {
         if (find(name).isEmpty()) {
-            return Outcome.refused(Reason.INVALID_CONFIG, "There is no logger " + name + ".");
+            return Outcome.refused(Reason.INVALID_CONFIG, "Logger " + name + " does not exist.");
         }
         return LEVELS.contains(level.toUpperCase(Locale.ROOT))
                 ? Outcome.done(level)
                 : Outcome.refused(
                         Reason.INVALID_CONFIG,
-                        "'" + level + "' is not a log level; it must be one of " + String.join(", ", LEVELS) + ".");
+                        "Invalid log level '" + level + "'. Valid values: " + String.join(", ", LEVELS) + ".");
     }
 
     /** Sets a level that {@link #check} has nothing to say about. */
@@ -53,11 +53,13 @@ public final class LoggerLevels {
     /** Whether a logger could be let go of. */
     public Outcome<String> checkClear(String name) {
         if (name.equals(ROOT)) {
-            return Outcome.refused(Reason.INVALID_REQUEST, "The root logger must keep a level: set another one.");
+            return Outcome.refused(
+                    Reason.INVALID_REQUEST,
+                    "The level of the root logger cannot be removed. Set a different level instead.");
         }
         return find(name).isPresent()
                 ? Outcome.done(name)
-                : Outcome.refused(Reason.INVALID_CONFIG, "There is no logger " + name + ".");
+                : Outcome.refused(Reason.INVALID_CONFIG, "Logger " + name + " does not exist.");
     }
 
     /** Lets a logger that {@link #checkClear} has nothing to say about take its level from its parent again. */

@@ -51,13 +51,13 @@ final class DemandCall {
             int nodeId = in.readInt();
             int count = in.readInt();
             if (count < 0 || count > MOST) {
-                throw new IOException(count + " demands");
+                throw new IOException("invalid quota demand count " + count);
             }
             Map<Share, Double> parts = new HashMap<>();
             for (int left = count; left > 0; left--) {
                 String kind = in.readUTF();
                 QuotaKind known =
-                        QuotaKind.named(kind).orElseThrow(() -> new IOException("there is no quota '" + kind + "'"));
+                        QuotaKind.named(kind).orElseThrow(() -> new IOException("unknown quota '" + kind + "'"));
                 parts.put(new Share(known, in.readUTF(), in.readUTF()), in.readDouble());
             }
             return new Demands(nodeId, parts);

@@ -77,7 +77,7 @@ final class KnownSchemas implements SchemaLookup {
                         ? Optional.of(done.value())
                         : Optional.<ParsedSchema>empty())
                 .otherwise(failure -> {
-                    log.warn("The schema {} cannot be read", version, failure);
+                    log.warn("Failed to read schema {}", version, failure);
                     return Optional.empty();
                 });
     }

@@ -81,7 +81,7 @@ final class ParsedSchemas {
         if (type.isEmpty()) {
             return Future.succeededFuture(Outcome.refused(
                     Reason.INVALID_REQUEST,
-                    "There is no schema type '" + content.type() + "'. There are: " + SchemaContent.TYPES + "."));
+                    "Unknown schema type '" + content.type() + "'. Valid values: " + SchemaContent.TYPES + "."));
         }
         SchemaText text = new SchemaText(type.get(), content.text(), content.references());
         return referenced(subject, content.references())

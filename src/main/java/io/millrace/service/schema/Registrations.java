@@ -145,7 +145,7 @@ public final class Registrations {
     }
 
     private static String incompatible(SubjectName subject, List<String> complaints) {
-        return "The schema is incompatible with an earlier one of subject \"" + subject + "\": "
+        return "The schema is incompatible with an earlier schema for subject \"" + subject + "\": "
                 + String.join(" ", complaints);
     }
 

@@ -29,7 +29,7 @@ final class RegistryTopic {
             return log.leader()
                     .<Outcome<Integer>>map(Outcome::done)
                     .orElseGet(() -> Outcome.refused(
-                            Reason.LEADER_NOT_AVAILABLE, "Nobody leads " + SchemaLog.TOPIC + " at the moment."));
+                            Reason.LEADER_NOT_AVAILABLE, SchemaLog.TOPIC + " currently has no leader."));
         });
     }
 }

@@ -118,7 +118,10 @@ final class SchemaCopy {
             Reason reason =
                     ((Outcome.Refused<SchemaLogCall.Found>) answer).refusal().reason();
             if (reason == Reason.OFFSET_OUT_OF_RANGE) {
-                log.warn("{} ends before offset {}, which was read: it is read anew", SchemaLog.TOPIC, nextOffset);
+                log.warn(
+                        "{} now ends before offset {}, which was already read. Reloading it from the beginning",
+                        SchemaLog.TOPIC,
+                        nextOffset);
                 begin();
             } else {
                 vertx.setTimer(RETRY_MS, timer -> read(ofTurn));
@@ -137,7 +140,7 @@ final class SchemaCopy {
         workers.executeBlocking(() -> SchemaRecords.read(found.batches(), from, target::apply))
                 .onComplete(applied -> context.runOnContext(ignored -> {
                     if (applied.failed()) {
-                        log.error("{} cannot be read and is tried again", SchemaLog.TOPIC, applied.cause());
+                        log.error("Failed to read {}. Retrying", SchemaLog.TOPIC, applied.cause());
                         vertx.setTimer(PATIENCE_MS, timer -> read(ofTurn));
                     } else if (ofTurn == turn) {
                         advance(ofTurn, applied.result());

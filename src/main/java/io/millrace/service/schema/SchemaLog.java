@@ -83,8 +83,8 @@ public final class SchemaLog {
     private Future<Outcome<SchemaLogCall.Found>> ask(SchemaLogCall.Question question) {
         Optional<Integer> leader = leader();
         if (leader.isEmpty()) {
-            return Future.succeededFuture(Outcome.refused(
-                    Reason.LEADER_NOT_AVAILABLE, "Nobody leads " + TOPIC + " at the moment: try again shortly."));
+            return Future.succeededFuture(
+                    Outcome.refused(Reason.LEADER_NOT_AVAILABLE, TOPIC + " currently has no leader. Retry shortly."));
         }
         return leader.get() == nodeId
                 ? readHere(question)
@@ -95,7 +95,7 @@ public final class SchemaLog {
         Optional<HostedPartition> hosted = topic().flatMap(topic -> partitions.find(topic.id(), 0));
         if (hosted.isEmpty()) {
             return Future.succeededFuture(
-                    Outcome.refused(Reason.NOT_LEADER, "Node " + nodeId + " has no replica of " + TOPIC + "."));
+                    Outcome.refused(Reason.NOT_LEADER, "Broker " + nodeId + " has no replica of " + TOPIC + "."));
         }
         PartitionSnapshot snapshot = hosted.get().snapshot();
         long from = question.offset() == SchemaLogCall.AT_END
@@ -120,7 +120,7 @@ public final class SchemaLog {
             }
             return Outcome.done(new SchemaLogCall.Found(done.value().highWatermark(), bytes.flip()));
         } catch (IOException failure) {
-            return Outcome.refused(Reason.STORAGE_ERROR, TOPIC + " could not be read: " + failure.getMessage());
+            return Outcome.refused(Reason.STORAGE_ERROR, "Failed to read " + TOPIC + ": " + failure.getMessage());
         }
     }
 }

@@ -63,7 +63,7 @@ final class SchemaLogCall {
             long highWatermark = in.readLong();
             int sizeBytes = in.readInt();
             if (sizeBytes < 0 || sizeBytes > MAX_BYTES) {
-                throw new IOException("an answer of " + sizeBytes + " bytes");
+                throw new IOException("invalid response size of " + sizeBytes + " bytes");
             }
             byte[] batches = new byte[sizeBytes];
             in.readFully(batches);

@@ -45,7 +45,7 @@ final class SchemaRecords {
                 position += sizeBytes;
             }
         } catch (CorruptRecordException corrupt) {
-            throw new IllegalStateException("a batch behind offset " + next + " cannot be read", corrupt);
+            throw new IllegalStateException("failed to read a batch after offset " + next, corrupt);
         }
         return next;
     }
@@ -67,7 +67,7 @@ final class SchemaRecords {
             return CODEC.decode(key, value);
         } catch (IllegalArgumentException unreadable) {
             log.warn(
-                    "{}: the record at offset {} cannot be read and is passed over: {}",
+                    "{}: skipped the unreadable record at offset {}: {}",
                     SchemaLog.TOPIC,
                     offset,
                     unreadable.getMessage());

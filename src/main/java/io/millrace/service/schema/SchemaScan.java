@@ -96,7 +96,7 @@ final class SchemaScan {
         }
         Optional<SchemaTag> tag = WireFormat.read(payload, header).map(FramedPayload::tag);
         if (tag.isEmpty()) {
-            fault(index, "has a " + part + " without the id of a schema");
+            fault(index, "has a " + part + " without a schema ID");
             return;
         }
         List<SchemaVersion> versions = versions(tag.get());
@@ -108,8 +108,8 @@ final class SchemaScan {
         if (!registered) {
             fault(
                     index,
-                    "has a " + part + " with the schema " + tag.get() + ", which is not registered under subject "
-                            + subject.orElse("of its own name"));
+                    "has a " + part + " with schema " + tag.get() + ", which is not registered under "
+                            + subject.map(name -> "subject " + name).orElse("the subject for its record name"));
         }
     }
 
@@ -149,7 +149,7 @@ final class SchemaScan {
     Refusal refusal() {
         return new Refusal(
                 Reason.INVALID_RECORD,
-                topic + " takes only records with registered schemas: "
+                topic + " accepts only records with registered schemas: "
                         + faults.get(0).message() + ".",
                 faults);
     }

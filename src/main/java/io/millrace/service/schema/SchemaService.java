@@ -216,7 +216,7 @@ public final class SchemaService {
     public <T> Future<Ruling<T>> submit(SchemaCommand<T> command) {
         Optional<CoordinatorShard<SchemaEvent>> shard = shards.find(0);
         return shard.isEmpty()
-                ? Future.succeededFuture(new Denied<>(Fault.NO_LEADER, "This node does not lead the registry."))
+                ? Future.succeededFuture(new Denied<>(Fault.NO_LEADER, "This broker is not the registry leader."))
                 : shard.get().submit(command).map(SchemaService::ruling);
     }
 
@@ -243,10 +243,10 @@ public final class SchemaService {
                         known
                                 ? new Denied<>(
                                         Fault.VERSION_NOT_FOUND,
-                                        "There is no version "
-                                                + number.map(String::valueOf).orElse("to be seen") + " of subject "
-                                                + subject + ".")
-                                : new Denied<>(Fault.SUBJECT_NOT_FOUND, "There is no subject " + subject + "."));
+                                        number.map(wanted -> "Version " + wanted)
+                                                        .orElse("The latest version") + " of subject " + subject
+                                                + " does not exist.")
+                                : new Denied<>(Fault.SUBJECT_NOT_FOUND, "Subject " + subject + " does not exist."));
             }
             int version = found.get().version();
             return permanent

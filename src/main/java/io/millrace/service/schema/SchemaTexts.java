@@ -61,7 +61,7 @@ final class SchemaTexts {
             }
             if (attempts == 0) {
                 return Future.failedFuture(
-                        new IllegalStateException("The record of " + version + " cannot be read: " + answer));
+                        new IllegalStateException("Failed to read the record of " + version + ": " + answer));
             }
             // Its record was written anew, and the old one compacted away; or there is another leader.
             return copy.catchUp().compose(caughtUp -> read(newest(version), attempts - 1));

@@ -49,7 +49,7 @@ final class SchemaValidation implements RecordGuard {
     private static Refusal unknown(String topic) {
         return new Refusal(
                 Reason.NOT_ENOUGH_REPLICAS,
-                topic
-                        + " takes only records with registered schemas, and nobody leads the registry at the moment: send again.");
+                topic + " accepts only records with registered schemas, and the registry currently has no leader."
+                        + " Retry the request.");
     }
 }

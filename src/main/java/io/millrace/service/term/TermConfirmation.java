@@ -80,7 +80,7 @@ public final class TermConfirmation implements TermCheck {
                 .compose(whileLeading -> whileLeading.isEmpty()
                         ? Future.succeededFuture(over(term))
                         : confirm(partition, term, whileLeading.get(), deadlineNanos))
-                .otherwise(failed -> doubt("the term could not be confirmed: " + failed.getMessage()));
+                .otherwise(failed -> doubt("leadership could not be confirmed: " + failed.getMessage()));
     }
 
     /** Not by a node that runs alone, and not while some are of a version that does not answer. */
@@ -124,7 +124,7 @@ public final class TermConfirmation implements TermCheck {
     }
 
     private static Optional<Refusal> over(Term term) {
-        return doubt("leader epoch " + term.leaderEpoch() + " is over");
+        return doubt("leader epoch " + term.leaderEpoch() + " has ended");
     }
 
     private static Optional<Refusal> doubt(String why) {

@@ -61,7 +61,8 @@ public final class GroupTransactionMarkers implements TransactionMarkers {
         return groups.find(partition.partition())
                 .map(shard -> shard.submit(end).map(GroupTransactionMarkers::refusal))
                 .orElseGet(() -> Future.succeededFuture(Optional.of(new Refusal(
-                        Refusal.Reason.NOT_LEADER, partition + " is not led by this node: ask its leader"))));
+                        Refusal.Reason.NOT_LEADER,
+                        "this broker is not the leader of " + partition + "; retry on the leader"))));
     }
 
     private static Optional<Refusal> refusal(Outcome<EndOffsets.Reply> outcome) {

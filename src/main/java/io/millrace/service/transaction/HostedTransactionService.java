@@ -75,7 +75,8 @@ public final class HostedTransactionService implements TransactionService {
         if (!command.verifyOnly() && unknown.stream().anyMatch(Optional::isPresent)) {
             return Future.succeededFuture(unknown.stream()
                     .map(refusal -> refusal.or(() -> Optional.of(new Refusal(
-                            Reason.OPERATION_NOT_ATTEMPTED, "Not added, because other partitions do not exist."))))
+                            Reason.OPERATION_NOT_ATTEMPTED,
+                            "The partition was not added, because other partitions in the request do not exist."))))
                     .toList());
         }
         return submit(command.transactionalId(), command)
@@ -95,7 +96,7 @@ public final class HostedTransactionService implements TransactionService {
         return known
                 ? Optional.empty()
                 : Optional.of(
-                        new Refusal(Reason.UNKNOWN_TOPIC_OR_PARTITION, "There is no partition " + partition + "."));
+                        new Refusal(Reason.UNKNOWN_TOPIC_OR_PARTITION, "Partition " + partition + " does not exist."));
     }
 
     @Override
@@ -104,8 +105,7 @@ public final class HostedTransactionService implements TransactionService {
         if (offsets.isEmpty()) {
             return Future.succeededFuture(Optional.of(new Refusal(
                     Reason.COORDINATOR_NOT_AVAILABLE,
-                    InternalTopics.CONSUMER_OFFSETS
-                            + " does not exist yet: ask for the coordinator of the group first.")));
+                    InternalTopics.CONSUMER_OFFSETS + " does not exist yet. Look up the group coordinator first.")));
         }
         TopicPartition partition = new TopicPartition(
                 InternalTopics.CONSUMER_OFFSETS,
@@ -180,7 +180,8 @@ public final class HostedTransactionService implements TransactionService {
                 ? shard.get().submit(command)
                 : Future.succeededFuture(Outcome.refused(
                         Reason.NOT_COORDINATOR,
-                        "This node does not coordinate '" + transactionalId + "': ask for its coordinator again."));
+                        "This broker is not the coordinator of transactional ID '" + transactionalId
+                                + "'. Rediscover the coordinator and retry."));
     }
 
     /**

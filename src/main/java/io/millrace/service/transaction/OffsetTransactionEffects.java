@@ -44,7 +44,7 @@ public final class OffsetTransactionEffects implements Effects {
             case NOT_COORDINATOR, COORDINATOR_LOAD_IN_PROGRESS, NODE_NOT_AVAILABLE, THROTTLED ->
                 new Refusal(
                         Refusal.Reason.COORDINATOR_NOT_AVAILABLE,
-                        "the transaction could not be verified, send again: " + refusal.message());
+                        "the transaction could not be verified; retry the request: " + refusal.message());
             case PRODUCER_FENCED -> new Refusal(Refusal.Reason.INVALID_PRODUCER_EPOCH, refusal.message());
             default -> refusal;
         };

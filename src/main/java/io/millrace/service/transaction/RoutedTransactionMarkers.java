@@ -64,12 +64,12 @@ public final class RoutedTransactionMarkers implements TransactionMarkers {
         Optional<PartitionRegistration> registration =
                 image.topic(partition.topic()).flatMap(topic -> topic.partition(partition.partition()));
         if (registration.isEmpty()) {
-            return Outcome.refused(Reason.UNKNOWN_TOPIC_OR_PARTITION, "There is no partition " + partition + ".");
+            return Outcome.refused(Reason.UNKNOWN_TOPIC_OR_PARTITION, "Partition " + partition + " does not exist.");
         }
         int leader = registration.get().leader();
         return image.brokers().containsKey(leader)
                 ? Outcome.done(leader)
-                : Outcome.refused(Reason.LEADER_NOT_AVAILABLE, partition + " has no leader now.");
+                : Outcome.refused(Reason.LEADER_NOT_AVAILABLE, partition + " currently has no leader.");
     }
 
     private Future<List<Optional<Refusal>>> write(int node, TransactionMarker marker) {

@@ -61,6 +61,7 @@ public final class RoutedTransactionVerification implements TransactionVerificat
                 ? Outcome.done(leader)
                 : Outcome.refused(
                         Reason.COORDINATOR_NOT_AVAILABLE,
-                        "Nobody coordinates '" + transactionalId + "' now: try again shortly.");
+                        "The coordinator of transactional ID '" + transactionalId
+                                + "' is not available. Retry shortly.");
     }
 }

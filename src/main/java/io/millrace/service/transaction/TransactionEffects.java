@@ -69,7 +69,7 @@ public final class TransactionEffects implements Effects {
         markers.write(marker).onComplete(written -> {
             List<TopicPartition> stillLeft = written.succeeded() ? left(wanted, left, written.result(), shard) : left;
             if (written.failed()) {
-                log.error("Markers of '{}' could not be written", wanted.transactionalId(), written.cause());
+                log.error("Failed to write the transaction markers of '{}'", wanted.transactionalId(), written.cause());
             }
             if (stillLeft.isEmpty()) {
                 tell(new MarkersWritten(wanted.transactionalId(), wanted.producer()), shard, FIRST_PAUSE_MS);
@@ -86,7 +86,7 @@ public final class TransactionEffects implements Effects {
             TopicPartition partition = asked.get(i);
             Optional<Refusal> refusal = refusals.get(i);
             if (refusal.isPresent() && !isOver(wanted, partition, refusal.get(), shard)) {
-                log.debug("A marker of '{}' has to wait: {}", wanted.transactionalId(), refusal.get());
+                log.debug("A transaction marker of '{}' is delayed: {}", wanted.transactionalId(), refusal.get());
                 left.add(partition);
             }
         }
@@ -98,7 +98,8 @@ public final class TransactionEffects implements Effects {
         if (refusal.reason() == Reason.INVALID_PRODUCER_EPOCH
                 || refusal.reason() == Reason.TRANSACTION_COORDINATOR_FENCED) {
             log.warn(
-                    "{} needs no marker of '{}', which was ended there by somebody newer: {}",
+                    "{}: skipped the transaction marker of '{}', which is fenced by a newer producer or"
+                            + " coordinator epoch: {}",
                     partition,
                     wanted.transactionalId(),
                     refusal.message());

@@ -43,7 +43,9 @@ final class TransactionMessages {
         }
         Refusal refusal = answer instanceof Outcome.Refused<List<Optional<Refusal>>> refused
                 ? refused.refusal()
-                : new Refusal(Reason.UNKNOWN_SERVER_ERROR, "Another node answered about other partitions.");
+                : new Refusal(
+                        Reason.UNKNOWN_SERVER_ERROR,
+                        "The response from another broker does not match the requested partitions.");
         return Collections.nCopies(partitions.size(), Optional.of(refusal));
     }
 

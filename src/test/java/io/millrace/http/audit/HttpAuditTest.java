@@ -241,7 +241,7 @@ class HttpAuditTest {
                 route(HttpMethod.GET, "/topics/{topic}", onTopic(DESCRIBE), refusal),
                 Map.of("topic", "hidden"),
                 NOTHING,
-                new Problem(ProblemCode.TOPIC_NOT_FOUND, "There is no topic 'hidden'."));
+                new Problem(ProblemCode.TOPIC_NOT_FOUND, "Topic 'hidden' does not exist."));
 
         assertThat(events()).containsExactly("600302 secret  NOT_ALLOWED", "600302 hidden  TOPIC_NOT_FOUND");
     }

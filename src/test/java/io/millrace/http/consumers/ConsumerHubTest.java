@@ -197,7 +197,7 @@ class ConsumerHubTest {
         Await.until("it remembers what others do", () -> young.remembers("g", "c0") && young.remembers("g", "s"));
         assertThat(found(young, "c1")).isEqualTo("c1");
         assertThat(found(young, "s")).isEqualTo("shared");
-        assertThatThrownBy(() -> found(young, "nobody")).hasMessageContaining("There is no consumer 'nobody'");
+        assertThatThrownBy(() -> found(young, "nobody")).hasMessageContaining("'nobody' does not exist");
     }
 
     private static String found(ConsumerHub hub, String name) {

@@ -27,8 +27,8 @@ class FileKeysTest {
 
     @Test
     void opensNothingElseAndNotForEver() {
-        assertThat(keys.check(key.name(), "orders", OTHER, "", 0).text()).contains("does not open this table");
-        assertThat(keys.check(key.name(), "orders", TABLE, "", 60_001).text()).startsWith("The key has ended.");
+        assertThat(keys.check(key.name(), "orders", OTHER, "", 0).text()).contains("not valid for this table");
+        assertThat(keys.check(key.name(), "orders", TABLE, "", 60_001).text()).contains("has expired");
         assertThat(keys.check("AKIA123", "orders", TABLE, "", 0).holder()).isEmpty();
         assertThat(keys.check(key.name() + ".a", "orders", TABLE, "", 0).holder())
                 .isEmpty();

@@ -149,7 +149,7 @@ class PeopleRoutesTest {
 
         assertThatThrownBy(() -> ask("POST", "/admin/users", "{\"name\":\"ann\"}", fromAfar))
                 .isInstanceOf(RequestRefused.class)
-                .hasMessageContaining("over HTTPS, or on the node's own machine");
+                .hasMessageContaining("only be set over HTTPS");
         assertThat(metadata.image().security().users().credentials()).isEmpty();
         assertThat(ask("GET", "/admin/users", "", fromAfar).getString("no_passwords"))
                 .contains("HTTPS");
@@ -293,7 +293,7 @@ class PeopleRoutesTest {
     @ValueSource(strings = {"", "?search=", "?pattern_type=any", "?pattern_type=match"})
     void neverRemovesEveryRuleByMistake(String filter) {
         assertThatThrownBy(() -> ask("DELETE", "/admin/acls" + filter, ""))
-                .hasMessageContaining("would remove every rule");
+                .hasMessageContaining("would delete all ACLs");
     }
 
     @Test
@@ -310,14 +310,14 @@ class PeopleRoutesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
-                    {"operation":"fly"}                              | There is no operation 'fly'. There are: ALL, READ
-                    {"operation":"write","resource_type":"group"}    | Nobody can WRITE a GROUP. There are: READ, DELETE
-                    {"resource_name":""}                             | Use * for every name
-                    {"host":"10.0.0.0/99"}                           | no range such as 10.0.0.0/8
+                    {"operation":"fly"}                              | Unknown operation 'fly'. Valid values: ALL, READ
+                    {"operation":"write","resource_type":"group"}    | WRITE does not apply to resource type GROUP. Valid operations: READ, DELETE
+                    {"resource_name":""}                             | Use * to match all names
+                    {"host":"10.0.0.0/99"}                           | Invalid host '10.0.0.0/99'
                     {"resource_name":"orders "}                      | 'orders ' has leading or trailing whitespace
-                    {"principal":":ann"}                             | names nobody
-                    {"pattern_type":"match"}                         | There are: LITERAL, PREFIXED
-                    {"colour":"red"}                                 | There is no field 'colour'
+                    {"principal":":ann"}                             | Invalid principal ':ann'
+                    {"pattern_type":"match"}                         | Valid values: LITERAL, PREFIXED
+                    {"colour":"red"}                                 | Unknown field 'colour'
                     """)
     void refusesRulesThatMeanNothing(String wrong, String sentence) {
         JsonObject rule = rule("ann", "READ", "TOPIC", "orders").mergeIn(new JsonObject(wrong));

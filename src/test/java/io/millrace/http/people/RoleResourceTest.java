@@ -145,7 +145,7 @@ class RoleResourceTest {
                 .collect(Collectors.joining(","));
 
         assertThatThrownBy(() -> ask("POST", "", "{\"name\":\"analyst\",\"members\":[" + members + "]}", false))
-                .hasMessageContaining("at most 10000 members, and analyst would have 10001. Give it to a group.");
+                .hasMessageContainingAll("at most 10000 members", "analyst would have 10001", "to a group");
     }
 
     @Test
@@ -164,14 +164,14 @@ class RoleResourceTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
-                    POST   |         | {"name":"known","members":["bob"]}         | Somebody has the role 'known' already
-                    POST   |         | {"name":"new","members":[]}                | Name somebody who has the role
+                    POST   |         | {"name":"known","members":["bob"]}         | 'known' already exists
+                    POST   |         | {"name":"new","members":[]}                | at least one member
                     POST   |         | {"name":"new","members":["role:known"]}    | must be a user or a group
                     POST   |         | {"name":"new","members":["User:*"]}        | Make the rules for User:*
                     POST   |         | {"name":"a*","members":["ann"]}            | no star
-                    PATCH  | unknown | {"add":["ann"]}                            | There is no role 'unknown'
-                    PATCH  | known   | {"give":["ann"]}                           | There is no field 'give'
-                    DELETE | unknown | ~~                                         | There is no role 'unknown'
+                    PATCH  | unknown | {"add":["ann"]}                            | Role 'unknown' does not exist
+                    PATCH  | known   | {"give":["ann"]}                           | Unknown field 'give'
+                    DELETE | unknown | ~~                                         | Role 'unknown' does not exist
                     """)
     void refusesWhatMeansNothing(String method, String role, String body, String sentence) throws Exception {
         ask("POST", "", "{\"name\":\"known\",\"members\":[\"ann\"]}", false);

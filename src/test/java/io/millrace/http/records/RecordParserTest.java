@@ -65,7 +65,7 @@ class RecordParserTest {
         assertThat(RecordParser.records(body, EmbeddedFormat.TEXT, false).get(0).value())
                 .isNull();
         assertThatThrownBy(() -> RecordParser.records(body, EmbeddedFormat.TEXT, true))
-                .hasMessageContaining("has no value");
+                .hasMessageContaining("has no 'value' field");
     }
 
     @Test
@@ -127,7 +127,7 @@ class RecordParserTest {
     void namesTheFieldsThatThereAreWhereOneIsUnknown() {
         assertThatThrownBy(() -> parse("{\"records\":[{\"valu\":1}]}", EmbeddedFormat.JSON))
                 .hasMessageEndingWith(
-                        "There is no field 'valu' in a record. There are: headers, key, partition, timestamp, value.");
+                        "Unknown field 'valu' in a record. Valid fields: headers, key, partition, timestamp, value.");
     }
 
     @Test

@@ -86,7 +86,8 @@ class SchemaValidationTest {
                         .hasMessageContaining("id " + elsewhere)
                         .hasMessageContaining("checked-value");
                 assertThat(refusal(producer, "checked", framed(4711))).hasMessageContaining("id 4711");
-                assertThat(refusal(producer, "checked", new byte[] {'{', '}'})).hasMessageContaining("without the id");
+                assertThat(refusal(producer, "checked", new byte[] {'{', '}'}))
+                        .hasMessageContaining("without a schema ID");
             }
         }
     }

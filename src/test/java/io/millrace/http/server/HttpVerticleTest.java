@@ -364,7 +364,7 @@ class HttpVerticleTest {
 
         assertThat(first.status()).isEqualTo(200);
         assertThat(second.errorCode()).isEqualTo(42902);
-        assertThat(second.body()).contains("producer_byte_rate of 10 bytes a second");
+        assertThat(second.body()).contains("producer_byte_rate", "10 bytes per second");
         assertThat(Integer.parseInt(
                         second.response().headers().firstValue("Retry-After").orElseThrow()))
                 .isBetween(90, 102);

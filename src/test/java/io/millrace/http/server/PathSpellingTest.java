@@ -37,7 +37,7 @@ class PathSpellingTest {
     /** To change them, whoever asks: it tells nothing that the manual does not. */
     private static final String ONLY_READ = "<Code>MethodNotAllowed</Code>";
 
-    private static final String NOTHING_THERE = "There is nothing at ";
+    private static final String NOTHING_THERE = "No route matches ";
     private static final int AT_ONCE = 200;
     private static final int REFUSED = 400;
 

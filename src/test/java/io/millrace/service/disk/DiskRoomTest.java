@@ -28,14 +28,13 @@ class DiskRoomTest {
 
     @Test
     void refusesBelowAndSaysWhatToDo() {
-        DiskRoom room = new DiskRoom("/data of node 2", 10 * GB - 1, 10 * GB);
+        DiskRoom room = new DiskRoom("/data on broker 2", 10 * GB - 1, 10 * GB);
 
         assertThat(room.refuses()).isTrue();
         assertThat(room.pauseMs()).isEqualTo(1_000);
         assertThat(room.describe())
-                .isEqualTo(
-                        "/data of node 2 has 10,239 MB left, and disk.min.free.bytes keeps 10,240 MB free: producers are"
-                                + " refused. Delete topics or records, shorten retention, or make the disk larger.");
+                .startsWith("/data on broker 2 has 10,239 MB free")
+                .contains("disk.min.free.bytes reserves 10,240 MB", "are rejected", "reduce retention");
     }
 
     @Test

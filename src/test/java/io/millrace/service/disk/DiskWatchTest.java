@@ -24,7 +24,7 @@ class DiskWatchTest {
             Await.until("the leader knows", leader::isScarce);
             Optional<DiskRoom> room = leader.of(nodes.node(1).partition(nodes.topicId, 0));
             assertThat(room.map(DiskRoom::refuses)).contains(true);
-            assertThat(room.map(DiskRoom::place).orElseThrow()).endsWith("of node 2");
+            assertThat(room.map(DiskRoom::place).orElseThrow()).endsWith("on broker 2");
 
             nodes.node(2).minFreeBytes.set(0);
 

@@ -71,7 +71,7 @@ class TermConfirmationTest {
                             .isEmpty());
 
             assertThat(doubt(nodes)).isPresent();
-            assertThat(doubt(nodes, nodes.metadata(3)).orElseThrow().message()).isEqualTo("leader epoch 0 is over");
+            assertThat(doubt(nodes, nodes.metadata(3)).orElseThrow().message()).isEqualTo("leader epoch 0 has ended");
         }
     }
 

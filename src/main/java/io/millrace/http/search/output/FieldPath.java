@@ -74,8 +74,8 @@ public record FieldPath(String text, boolean ofKey, List<Object> steps) {
     private static RequestRefused refused(String text) {
         return new RequestRefused(
                 ProblemCode.BAD_PARAMETER,
-                "fields=" + text + " must name at most " + MAX_PATHS
-                        + " fields of keys or values with commas between them, as in value.price,value[\"first name\"].");
+                "fields=" + text + " must be a comma-separated list of at most " + MAX_PATHS
+                        + " key or value fields, such as value.price,value[\"first name\"].");
     }
 
     /** What a record has there, as the JSON that it is, cut where it is long; empty where it has nothing of the kind. */

@@ -62,7 +62,7 @@ final class OwnRecords {
                 json.writeFieldName(component.getName());
                 write(json, component.getAccessor().invoke(record));
             } catch (ReflectiveOperationException impossible) {
-                throw new IllegalStateException("a record hides " + component, impossible);
+                throw new IllegalStateException("cannot access record component " + component, impossible);
             }
         }
     }
