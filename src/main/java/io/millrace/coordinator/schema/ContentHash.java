@@ -13,8 +13,9 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * MD5 over what a schema consists of, in the order in which Confluent's registry feeds it, whose clients put the result into headers
- * of records. Nothing here rests on MD5 being safe: who registers a schema may overwrite nothing by it.
+ * The MD5 hash of a schema's content, with the fields in the same order as in Confluent's registry, whose clients put
+ * the hash in record headers. Security does not depend on MD5: registering a colliding schema cannot overwrite
+ * anything.
  */
 final class ContentHash {
     private static final List<String> RULE_SETS = List.of("migrationRules", "domainRules", "encodingRules");
@@ -88,7 +89,7 @@ final class ContentHash {
         });
     }
 
-    /** Tells an empty part from one that is missing. */
+    /** Distinguishes an empty part from a missing one. */
     private void mark() {
         digest.update((byte) 1);
     }

@@ -2,7 +2,7 @@ package io.millrace.coordinator.schema;
 
 import java.util.UUID;
 
-/** A content in a context, which has one id there. Immutable. */
+/** Identifies schema content within a context, where it has exactly one ID. Immutable. */
 record ContentKey(String context, String type, UUID guid) {
     static ContentKey of(SubjectName subject, SchemaContent content) {
         return new ContentKey(subject.context(), content.type(), content.guid());

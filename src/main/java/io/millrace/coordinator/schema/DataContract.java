@@ -9,15 +9,15 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Metadata and rules that a schema gets though nobody sent them with it: those of the version before, so that a producer which knows
- * nothing of them takes none away, and what the settings say for all. Stateless.
+ * Adds inherited metadata and rules to a schema: those of the previous version, so that a producer unaware of them does
+ * not remove them, and the configured defaults and overrides. Stateless.
  */
 public final class DataContract {
-    /** Settings that give schemas metadata or rules, or override theirs. */
+    /** The configs that supply or override the metadata and rules of schemas. */
     public static final Set<String> SETTINGS =
             Set.of("defaultMetadata", "overrideMetadata", "defaultRuleSet", "overrideRuleSet");
 
-    /** The property in which Confluent's registry notes the version. */
+    /** The property in which Confluent's registry records the version. */
     private static final String VERSION = "confluent:version";
 
     private static final List<String> RULE_LISTS = List.of("migrationRules", "domainRules", "encodingRules");
@@ -25,10 +25,10 @@ public final class DataContract {
     private DataContract() {}
 
     /**
-     * The schema with all that holds for it.
+     * Returns the schema with its effective metadata and rules.
      *
-     * @param previous the version before; null where there is none
-     * @param version that it is about to get
+     * @param previous the previous version, or null if there is none
+     * @param version the version that it is about to get
      */
     public static SchemaContent completed(
             SchemaContent sent, @Nullable SchemaContent previous, Map<String, @Nullable Object> settings, int version) {
@@ -42,7 +42,7 @@ public final class DataContract {
         return new SchemaContent(sent.type(), sent.text(), sent.references(), ofVersion(metadata, version), rules);
     }
 
-    /** Two metadata together, the second one's word being the last. */
+    /** Merges two sets of metadata. The second takes precedence. */
     private static @Nullable Map<String, @Nullable Object> metadata(
             @Nullable Map<String, @Nullable Object> some, @Nullable Map<String, @Nullable Object> more) {
         if (some == null || more == null) {
@@ -68,7 +68,7 @@ public final class DataContract {
         return both;
     }
 
-    /** Two sets of rules together; of two rules with one name the second counts. */
+    /** Merges two rule sets. For rules with the same name, the second takes precedence. */
     private static @Nullable Map<String, @Nullable Object> rules(
             @Nullable Map<String, @Nullable Object> some, @Nullable Map<String, @Nullable Object> more) {
         if (some == null || more == null) {
@@ -118,7 +118,7 @@ public final class DataContract {
         return changed;
     }
 
-    @SuppressWarnings("unchecked") // JsonTree makes no other maps.
+    @SuppressWarnings("unchecked") // JsonTree creates only maps of this type.
     private static @Nullable Map<String, @Nullable Object> object(@Nullable Object value) {
         return value instanceof Map<?, ?> ? (Map<String, @Nullable Object>) value : null;
     }

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Hides versions first, and removes them for good when that is asked for too. Part of the registry's machine. */
+/** Soft-deletes schema versions, and deletes them permanently on request. Part of the registry's state machine. */
 final class Deletion {
     private final SchemaCatalog catalog;
 
@@ -127,9 +127,9 @@ final class Deletion {
     }
 
     /**
-     * Why a version must stay, because another one is built on it.
+     * Returns an error if the version cannot be deleted because another one references it.
      *
-     * @param withSubject whether the other versions of its subject go with it
+     * @param withSubject whether the other versions of its subject are deleted too
      */
     private <T> Optional<Denied<T>> referenced(SchemaVersion version, boolean permanent, boolean withSubject) {
         Set<Referent> referrers = catalog.referrers(version.subject(), version.version());
@@ -151,13 +151,16 @@ final class Deletion {
                 .isPresent();
     }
 
-    /** Removes every record that stands for a version. */
+    /** Writes a tombstone for every record of a version. */
     static void remove(Turn<SchemaEvent> turn, SchemaVersion version) {
         turn.emit(new SchemaEvent.Removed(version.subject(), version.version()));
         version.oddKeys().forEach(key -> turn.emit(new SchemaEvent.OddKeyRemoved(key)));
     }
 
-    /** Removes versions, and what is set for a subject that has none left; remembers the highest id where it goes with them. */
+    /**
+     * Removes versions, and the configs of a subject that has none left. Records the highest ID if it is among those
+     * removed.
+     */
     private void remove(Turn<SchemaEvent> turn, SubjectName subject, List<SchemaVersion> versions) {
         int highest = catalog.highestId(subject.context());
         if (versions.stream().anyMatch(version -> version.id() == highest)) {

@@ -16,8 +16,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * JSON objects as maps, lists, texts, numbers, booleans and null, with their fields in the order in which they stand: records that
- * others wrote keep what this code does not know. Stateless.
+ * Reads and writes JSON as maps, lists, strings, numbers, booleans and null. Field order is preserved, and records from
+ * other writers keep their unknown fields. Stateless.
  */
 public final class JsonTree {
     private static final int MAX_DEPTH = 100;
@@ -33,9 +33,9 @@ public final class JsonTree {
     private JsonTree() {}
 
     /**
-     * The object that the bytes hold.
+     * Parses a JSON object.
      *
-     * @throws IllegalArgumentException when they hold anything else
+     * @throws IllegalArgumentException if the bytes are not a JSON object
      */
     public static Map<String, @Nullable Object> read(ByteBuffer utf8) {
         byte[] bytes = new byte[utf8.remaining()];
@@ -82,7 +82,7 @@ public final class JsonTree {
         };
     }
 
-    /** The bytes of an object, without spaces. */
+    /** Serializes an object without whitespace. */
     public static ByteBuffer write(Map<String, ? extends @Nullable Object> object) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         try (JsonGenerator generator = JSON.createGenerator(out)) {

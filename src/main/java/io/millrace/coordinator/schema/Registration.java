@@ -10,9 +10,9 @@ import io.millrace.coordinator.schema.SchemaCommand.Registered;
 import java.util.List;
 import java.util.Optional;
 
-/** Gives schemas their ids and versions. Part of the registry's machine. */
+/** Assigns IDs and versions to schemas. Part of the registry's state machine. */
 final class Registration {
-    /** A record with more could not be copied by every consumer with its usual settings. */
+    /** Not every consumer could read a larger record with its default configs. */
     private static final int MAX_RECORD_BYTES = 1_000_000;
 
     private static final int MAX_IDS = 100_000;
@@ -73,7 +73,7 @@ final class Registration {
                 + " mode. To allow changes, set another mode with PUT /mode.";
     }
 
-    /** What is right for new schemas, and not asked of those that are brought from elsewhere. */
+    /** Runs the checks that apply to new schemas but not to imported ones. */
     private Optional<Denied<Registered>> complaint(Register command, SubjectVersions versions) {
         if (command.basis() != SchemaRegistry.basis(catalog, command.subject())) {
             return denied(
@@ -88,7 +88,7 @@ final class Registration {
                                 + command.version() + ".");
     }
 
-    /** What is imported takes the place of nothing that can be seen. */
+    /** An import must not overwrite an active version. */
     private static Optional<Denied<Registered>> versionComplaint(Register command, SubjectVersions versions) {
         return versions.find(command.version())
                 .filter(version -> !version.deleted())
@@ -99,7 +99,7 @@ final class Registration {
                                 + "). Delete that version first."));
     }
 
-    /** An id stands for one content, for ever. */
+    /** An ID permanently identifies one schema. */
     private Optional<Denied<Registered>> idComplaint(Register command, ContentKey content) {
         String context = command.subject().context();
         boolean taken = command.id() != SchemaCommand.ANY
@@ -125,7 +125,7 @@ final class Registration {
         return "subject " + version.subject() + " version " + version.version();
     }
 
-    /** References were followed when the schema was parsed; one of them may have gone since. */
+    /** References were resolved when the schema was parsed, but one may have been deleted since. */
     private Optional<Denied<Registered>> missingReference(Register command) {
         return command.content().references().stream()
                 .filter(reference -> catalog.versions(command.subject().sibling(reference.subject()))
@@ -174,7 +174,10 @@ final class Registration {
         return versions.newest(true).map(SchemaVersion::version).orElse(0) + 1;
     }
 
-    /** Hidden versions of a schema are not needed any more when it is there again, unless somebody refers to them. */
+    /**
+     * Returns the soft-deleted versions that re-registering the schema makes obsolete, except those that are
+     * referenced.
+     */
     private List<SchemaVersion> replaced(SubjectVersions versions, int id, int version) {
         return versions.all(true).stream()
                 .filter(old -> old.deleted() && old.id() == id && old.version() < version)

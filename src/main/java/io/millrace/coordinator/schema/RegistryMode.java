@@ -3,18 +3,18 @@ package io.millrace.coordinator.schema;
 import java.util.Locale;
 import java.util.Optional;
 
-/** What may be done with a subject. */
+/** The mode that determines which operations a subject allows. */
 public enum RegistryMode {
     READWRITE,
     READONLY,
-    /** As READONLY, whatever subjects say of themselves. */
+    /** Like READONLY, but overrides the modes of individual subjects. */
     READONLY_OVERRIDE,
-    /** Schemas come with the ids and versions that they have elsewhere, and are not compared with earlier ones. */
+    /** Schemas are registered with explicit IDs and versions, without compatibility checks. */
     IMPORT,
-    /** As IMPORT; Confluent's registry sets it while another one passes schemas on to it. */
+    /** Like IMPORT. Confluent's registry sets it while another registry forwards schemas to it. */
     FORWARD;
 
-    /** The mode of this name, in any letter case. */
+    /** Returns the mode with this name, ignoring case. */
     public static Optional<RegistryMode> named(String name) {
         for (RegistryMode mode : values()) {
             if (mode.name().equals(name.strip().toUpperCase(Locale.ROOT))) {
@@ -28,7 +28,7 @@ public enum RegistryMode {
         return this == READONLY || this == READONLY_OVERRIDE;
     }
 
-    /** Whether ids and versions are given by who registers. */
+    /** Returns whether the client supplies IDs and versions. */
     public boolean takesIds() {
         return this == IMPORT || this == FORWARD;
     }

@@ -13,20 +13,20 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What somebody has set for subjects, contexts and the registry. What is not set for a subject comes from its context, then from
- * {@link SubjectName#EVERYWHERE}. Threads: as the catalog that it is part of.
+ * The configs and modes of subjects, contexts and the registry. A value that is not set for a subject falls back to its
+ * context, then to {@link SubjectName#EVERYWHERE}. Has the same threading rules as the enclosing catalog.
  */
 public final class RegistrySettings {
-    /** The field of the settings that names the level. */
+    /** The config field for the compatibility level. */
     public static final String COMPATIBILITY = "compatibilityLevel";
 
-    /** The field that names a property, by which versions are told apart that need not go together. */
+    /** The config field that names the metadata property that divides versions into compatibility groups. */
     public static final String COMPATIBILITY_GROUP = "compatibilityGroup";
 
     private final ConcurrentHashMap<SubjectName, Map<String, @Nullable Object>> configs = new ConcurrentHashMap<>();
     private final ConcurrentHashMap<SubjectName, RegistryMode> modes = new ConcurrentHashMap<>();
 
-    /** Keys of other forms under which settings or modes are in the log: what is set anew later does not replace their records. */
+    /** Non-canonical keys of config and mode records in the log. Later updates do not compact these records away. */
     private final ConcurrentHashMap<SubjectName, Set<String>> oddConfigKeys = new ConcurrentHashMap<>();
 
     private final ConcurrentHashMap<SubjectName, Set<String>> oddModeKeys = new ConcurrentHashMap<>();
@@ -68,7 +68,9 @@ public final class RegistrySettings {
         }
     }
 
-    /** Keys of records that would count again once a tombstone is compacted away which has another key. */
+    /**
+     * Returns the non-canonical keys whose records would reappear once the canonical key's tombstone is compacted away.
+     */
     List<String> staleKeys() {
         return Stream.concat(stale(oddConfigKeys, configs.keySet()), stale(oddModeKeys, modes.keySet()))
                 .toList();
@@ -80,12 +82,15 @@ public final class RegistrySettings {
                 .flatMap(odd -> odd.getValue().stream());
     }
 
-    /** What is set for this very subject, context or registry. */
+    /** Returns the config set directly on this subject, context or registry. */
     public Optional<Map<String, @Nullable Object>> config(SubjectName subject) {
         return Optional.ofNullable(configs.get(subject));
     }
 
-    /** What applies to a subject: each setting is its own one, else that of its context, else that of all. */
+    /**
+     * Returns a subject's effective config. Each value comes from the subject, else its context, else the global
+     * config.
+     */
     public Map<String, @Nullable Object> configInForce(SubjectName subject) {
         Map<String, @Nullable Object> settings = new TreeMap<>();
         for (SubjectName each : List.of(SubjectName.EVERYWHERE, subject.ofContext(), subject)) {
@@ -94,30 +99,32 @@ public final class RegistrySettings {
         return settings;
     }
 
-    /** What a new version of a subject must be compatible with. */
+    /** Returns the compatibility level for new versions of a subject. */
     public CompatibilityLevel compatibility(SubjectName subject) {
         return Optional.ofNullable(configInForce(subject).get(COMPATIBILITY))
                 .flatMap(level -> CompatibilityLevel.named(level.toString()))
                 .orElse(CompatibilityLevel.BACKWARD);
     }
 
-    /** Whether schemas of a subject are normalized when they come, without being asked to. */
+    /** Returns whether a subject's schemas are normalized even if the request does not ask for it. */
     public boolean normalizes(SubjectName subject) {
         return Boolean.TRUE.equals(configInForce(subject).get("normalize"));
     }
 
-    /** The property of metadata that must be the same in versions which are compared; empty where all are. */
+    /**
+     * Returns the metadata property that must match for versions to be compared, or empty if all versions are compared.
+     */
     public Optional<String> compatibilityGroup(SubjectName subject) {
         return Optional.ofNullable(configInForce(subject).get(COMPATIBILITY_GROUP))
                 .map(Object::toString);
     }
 
-    /** What is said of this very subject, context or registry. */
+    /** Returns the mode set directly on this subject, context or registry. */
     public Optional<RegistryMode> mode(SubjectName subject) {
         return Optional.ofNullable(modes.get(subject));
     }
 
-    /** What may be done with a subject. */
+    /** Returns a subject's effective mode. */
     public RegistryMode modeInForce(SubjectName subject) {
         return Optional.ofNullable(modes.get(SubjectName.REGISTRY))
                 .filter(mode -> mode == RegistryMode.READONLY_OVERRIDE)
@@ -125,7 +132,7 @@ public final class RegistrySettings {
                 .orElse(RegistryMode.READWRITE);
     }
 
-    /** Subjects that have a mode of their own. */
+    /** Returns the subjects that have their own mode. */
     List<SubjectName> withMode() {
         return List.copyOf(modes.keySet());
     }

@@ -2,27 +2,27 @@ package io.millrace.coordinator.schema;
 
 import java.util.function.Function;
 
-/** What the registry made of a wish. Immutable. */
+/** The result of a registry command. Immutable. */
 public sealed interface Ruling<T> {
-    /** It was done, or was so already. */
+    /** The command succeeded or was already in effect. */
     record Granted<T>(T value) implements Ruling<T> {}
 
-    /** It was not done. */
+    /** The command was rejected. */
     record Denied<T>(Fault fault, String message) implements Ruling<T> {
-        /** The same no to another wish. */
+        /** Returns the same error with another result type. */
         public <R> Ruling<R> as() {
             return new Denied<>(fault, message);
         }
     }
 
-    /** Carries a no over unchanged, or converts what was granted. */
+    /** Maps a successful result, and passes an error through unchanged. */
     default <R> Ruling<R> map(Function<? super T, ? extends R> convert) {
         return this instanceof Granted<T> granted
                 ? new Granted<>(convert.apply(granted.value()))
                 : ((Denied<T>) this).as();
     }
 
-    /** Why the registry says no; each has a code that clients know. */
+    /** The registry's errors. Each has an error code that clients recognize. */
     enum Fault {
         SUBJECT_NOT_FOUND,
         VERSION_NOT_FOUND,
@@ -39,9 +39,9 @@ public sealed interface Ruling<T> {
         ID_DOES_NOT_MATCH,
         TOO_LARGE,
         CONTEXT_NOT_EMPTY,
-        /** The subject is not what the wish was made for: look again, and ask again. */
+        /** The subject changed after the command was prepared. The caller must read it again and retry. */
         OUTDATED,
-        /** This node does not lead the registry. */
+        /** This broker is not the registry's leader. */
         NO_LEADER,
         /** The log could not be written. */
         STORE

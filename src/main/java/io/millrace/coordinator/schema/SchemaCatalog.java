@@ -15,11 +15,11 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the records of {@code _schemas} say together: subjects with their versions, what ids stand for, and what applies to whom.
- * The coordinator decides by it; copies of it answer questions on every node.
+ * The materialized state of {@code _schemas}: subjects and their versions, schema IDs, configs and modes. The
+ * coordinator makes its decisions from it, and a replica on every broker serves reads.
  *
- * <p>One thread at a time applies events. Any thread may read, because the maps are concurrent and what is in them is immutable; who
- * reads while an event is applied may see its effect on one map and not yet on another.
+ * <p>One thread at a time applies events. Any thread may read, because the maps are concurrent and their values
+ * immutable. A concurrent reader may see an event's effect on one map before another.
  */
 public final class SchemaCatalog {
     private final ConcurrentSkipListMap<SubjectName, SubjectVersions> subjects = new ConcurrentSkipListMap<>();
@@ -32,10 +32,10 @@ public final class SchemaCatalog {
     private final RegistrySettings settings = new RegistrySettings();
     private final AtomicLong versionBytes = new AtomicLong();
 
-    /** An id, which means something within its context only. */
+    /** A schema ID, which is unique only within its context. */
     private record SchemaId(String context, int id) {}
 
-    /** A version as somebody refers to it. Sorted as they are registered. */
+    /** A subject and version as used in references. Sorted in registration order. */
     public record Referent(SubjectName subject, int version) implements Comparable<Referent> {
         @Override
         public int compareTo(Referent other) {
@@ -47,9 +47,9 @@ public final class SchemaCatalog {
     // ---- changes
 
     /**
-     * Takes a record into account.
+     * Applies a record.
      *
-     * @param offset of the record; -1 where nobody reads texts by it
+     * @param offset the record's offset, or -1 if it is not used to read schema texts
      */
     public void apply(SchemaEvent event, long offset) {
         if (event instanceof SchemaEvent.Written written) {
@@ -98,7 +98,7 @@ public final class SchemaCatalog {
                         .add(referrer));
     }
 
-    /** In one step, so that nobody finds an id unknown while one of its versions changes. */
+    /** Replaces the list in one step, so that readers never see the ID as unknown while one of its versions changes. */
     private static List<SchemaVersion> joined(List<SchemaVersion> others, SchemaVersion version) {
         List<SchemaVersion> all = new ArrayList<>(others.size() + 1);
         all.addAll(others);
@@ -130,7 +130,7 @@ public final class SchemaCatalog {
         });
     }
 
-    /** Takes a version out of everything but its subject. */
+    /** Removes a version from every index except its subject's. */
     private void forget(SchemaVersion version) {
         SchemaId id = new SchemaId(version.subject().context(), version.id());
         byId.computeIfPresent(id, (key, versions) -> {
@@ -162,19 +162,19 @@ public final class SchemaCatalog {
         }
     }
 
-    // ---- questions
+    // ---- queries
 
-    /** The estimated heap of this catalog. */
+    /** Returns the estimated heap size of this catalog. */
     public long heapBytes() {
         return versionBytes.get() + settings.heapBytes();
     }
 
-    /** What applies to subjects. */
+    /** Returns the configs and modes. */
     public RegistrySettings settings() {
         return settings;
     }
 
-    /** The versions of a subject; none where there is no such subject. */
+    /** Returns the versions of a subject, which are empty if it does not exist. */
     public SubjectVersions versions(SubjectName subject) {
         return subjects.getOrDefault(subject, SubjectVersions.NONE);
     }
@@ -183,18 +183,18 @@ public final class SchemaCatalog {
         return versions(subject).find(version);
     }
 
-    /** All versions with an id of a context, hidden ones included; none where the id is unknown. */
+    /** Returns all versions with this ID in a context, including soft-deleted ones. Empty if the ID is unknown. */
     public List<SchemaVersion> withId(String context, int id) {
         return byId.getOrDefault(new SchemaId(context, id), List.of());
     }
 
-    /** The id that a content has in the context of a subject; null where it has none yet. */
+    /** Returns the ID of the content in its context, or null if it has none yet. */
     @Nullable
     Integer idOf(ContentKey content) {
         return idsByContent.get(content);
     }
 
-    /** All versions of any context whose content has this hash, one context after the other. */
+    /** Returns the versions in all contexts whose content has this hash, grouped by context. */
     public List<SchemaVersion> withGuid(UUID guid) {
         return contexts.stream()
                 .flatMap(context -> SchemaContent.TYPES.stream().map(type -> new ContentKey(context, type, guid)))
@@ -206,7 +206,7 @@ public final class SchemaCatalog {
                 .toList();
     }
 
-    /** The highest id that a context has ever given; 0 where it has given none. */
+    /** Returns the highest ID ever assigned in a context, or 0 if there is none. */
     public int highestId(String context) {
         return highestIds.getOrDefault(context, 0);
     }
@@ -215,12 +215,15 @@ public final class SchemaCatalog {
         return Map.copyOf(highestIds);
     }
 
-    /** Who is built on a version, hidden ones included. */
+    /** Returns the versions that reference a version, including soft-deleted ones. */
     public Set<Referent> referrers(SubjectName subject, int version) {
         return Collections.unmodifiableSet(referrers.getOrDefault(new Referent(subject, version), Set.of()));
     }
 
-    /** One subject where a subject is named, all of its context where a context is, and all there are for {@link SubjectName#EVERYWHERE}. */
+    /**
+     * Returns the subjects in a scope: a single subject, all subjects of a context, or all subjects for {@link
+     * SubjectName#EVERYWHERE}.
+     */
     public List<SubjectName> subjects(SubjectName scope, boolean withDeleted) {
         return range(scope).entrySet().stream()
                 .filter(entry -> entry.getValue().newest(withDeleted).isPresent())
@@ -237,7 +240,7 @@ public final class SchemaCatalog {
                 : subjects.subMap(scope, true, scope, true);
     }
 
-    /** Names of all contexts; the default one is always there. */
+    /** Returns the names of all contexts, always including the default one. */
     public List<String> contexts() {
         return List.copyOf(contexts);
     }

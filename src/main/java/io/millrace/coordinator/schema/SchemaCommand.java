@@ -5,56 +5,62 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What somebody wants of the registry. Immutable by convention: nobody changes the maps. */
+/** A request to the schema registry. Immutable by convention: the maps must not be modified. */
 public sealed interface SchemaCommand<T> extends Command<Ruling<T>> {
-    /** An id or a version that the registry is to choose. */
+    /** Lets the registry assign the ID or version. */
     int ANY = 0;
 
     /**
-     * Registers a schema, which has been parsed and compared with earlier versions.
+     * Registers a schema that has been parsed and checked for compatibility.
      *
-     * @param id wanted id, or {@link #ANY}
-     * @param version wanted version, or {@link #ANY}
-     * @param basis what the subject was like when the schema was compared; {@link SchemaRegistry#basis}
+     * @param id the requested ID, or {@link #ANY}
+     * @param version the requested version, or {@link #ANY}
+     * @param basis the subject's state at the time of the compatibility check; see {@link SchemaRegistry#basis}
      */
     record Register(SubjectName subject, SchemaContent content, int id, int version, long basis)
             implements SchemaCommand<Registered> {}
 
-    /** Where a schema is. Immutable. */
+    /** The ID and version of a registered schema. Immutable. */
     record Registered(int id, int version) {}
 
     /**
-     * Hides a version, or removes one that is hidden.
+     * Soft-deletes a version, or permanently deletes a soft-deleted one.
      *
-     * @param content of the version, which its record needs; null where it is removed
+     * @param content the version's content, which a soft delete must rewrite; null for a permanent delete
      */
     record DeleteVersion(
             SubjectName subject, int version, @Nullable SchemaContent content) implements SchemaCommand<Integer> {}
 
-    /** Hides all versions of a subject, or removes them when they are hidden. The answer names them. */
+    /**
+     * Soft-deletes all versions of a subject, or permanently deletes them if they are soft-deleted. Returns the
+     * versions.
+     */
     record DeleteSubject(SubjectName subject, boolean permanent) implements SchemaCommand<List<Integer>> {}
 
-    /** Sets some settings of a subject, a context or the registry, null for what is not set any more. The answer has all. */
+    /**
+     * Updates the config of a subject, a context or the registry. A null value unsets a field. Returns the whole
+     * config.
+     */
     record Configure(SubjectName subject, Map<String, @Nullable Object> changes)
             implements SchemaCommand<Map<String, @Nullable Object>> {}
 
-    /** Takes back what is set for a subject, a context or the registry. The answer has what it was. */
+    /** Deletes the config of a subject, a context or the registry. Returns the previous config. */
     record ForgetConfig(SubjectName subject) implements SchemaCommand<Map<String, @Nullable Object>> {}
 
     /**
-     * Says what may be done with a subject, a context or the registry.
+     * Sets the mode of a subject, a context or the registry.
      *
-     * @param force whether IMPORT may begin where there are schemas
+     * @param force whether IMPORT is allowed even if schemas exist
      */
     record SetMode(SubjectName subject, RegistryMode mode, boolean force) implements SchemaCommand<RegistryMode> {}
 
     /**
-     * Takes back what was said of a subject, a context or the registry. The answer has what it was.
+     * Deletes the mode of a subject, a context or the registry. Returns the previous mode.
      *
-     * @param recursive whether that goes for the subjects of a context too
+     * @param recursive whether the modes of a context's subjects are deleted too
      */
     record ForgetMode(SubjectName subject, boolean recursive) implements SchemaCommand<RegistryMode> {}
 
-    /** Forgets a context that has no subjects. */
+    /** Deletes a context that has no subjects. */
     record DeleteContext(String context) implements SchemaCommand<Boolean> {}
 }

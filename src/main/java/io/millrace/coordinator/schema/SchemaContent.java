@@ -8,13 +8,13 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A schema without its place in the registry. Two of the same content have the same id within a context. Immutable by convention:
- * nobody changes the maps.
+ * A schema without its subject, version and ID. Equal content has the same ID within a context. Immutable by
+ * convention: the maps must not be modified.
  *
- * @param type {@code AVRO}, {@code PROTOBUF}, {@code JSON}
- * @param text as it is stored and shown
- * @param metadata tags and properties that somebody has added; null where there are none
- * @param ruleSet rules for clients, which nobody but them looks into; null where there are none
+ * @param type {@code AVRO}, {@code PROTOBUF} or {@code JSON}
+ * @param text the schema text as it is stored and returned
+ * @param metadata user-defined tags and properties, or null
+ * @param ruleSet rules that only clients interpret, or null
  */
 public record SchemaContent(
         String type,
@@ -22,32 +22,32 @@ public record SchemaContent(
         List<SchemaReference> references,
         @Nullable Map<String, @Nullable Object> metadata,
         @Nullable Map<String, @Nullable Object> ruleSet) {
-    /** The type of a schema that names none. */
+    /** The default schema type. */
     public static final String AVRO = "AVRO";
 
-    /** All types that there are. */
+    /** The supported schema types. */
     public static final List<String> TYPES = List.of("JSON", "PROTOBUF", AVRO);
 
     public SchemaContent {
         references = List.copyOf(references);
     }
 
-    /** The same schema in another text. */
+    /** Returns a copy with different text. */
     public SchemaContent withText(String other) {
         return as(other, references);
     }
 
-    /** The same schema with other references. */
+    /** Returns a copy with different references. */
     public SchemaContent withReferences(List<SchemaReference> others) {
         return as(text, others);
     }
 
-    /** The same schema in another text, with references in another order. */
+    /** Returns a copy with different text and reordered references. */
     public SchemaContent as(String other, List<SchemaReference> ordered) {
         return new SchemaContent(type, other, ordered, metadata, ruleSet);
     }
 
-    /** What the metadata say in names and values. */
+    /** Returns the properties in the metadata. */
     public Map<String, String> properties() {
         Map<String, String> properties = new HashMap<>();
         if (metadata != null && metadata.get("properties") instanceof Map<?, ?> written) {
@@ -56,7 +56,7 @@ public record SchemaContent(
         return Map.copyOf(properties);
     }
 
-    /** Name of this content all over the world, as Confluent's registry counts it: the type is not in it. */
+    /** Returns the globally unique ID of this content, computed as in Confluent's registry, which excludes the type. */
     public UUID guid() {
         return ContentHash.of(this);
     }

@@ -3,14 +3,14 @@ package io.millrace.coordinator.schema;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A record of {@code _schemas}. Immutable by convention: nobody changes the maps. */
+/** A record of {@code _schemas}. Immutable by convention: the maps must not be modified. */
 public sealed interface SchemaEvent {
     /**
-     * A version is there, or is there again in another state.
+     * A version was registered, or rewritten in another state.
      *
-     * @param deleted hidden from lists, but still there for those who have its id
-     * @param others fields of the record that are not known here, or not looked into
-     * @param oddKey the record's key where another registry wrote its fields in another order; empty as a rule
+     * @param deleted whether it is soft-deleted: omitted from listings, but still available by ID
+     * @param others the record's unknown or uninterpreted fields
+     * @param oddKey the record's key if another registry wrote its fields in a different order; normally empty
      */
     record Written(
             SubjectName subject,
@@ -26,23 +26,23 @@ public sealed interface SchemaEvent {
         }
     }
 
-    /** A version is gone for good. */
+    /** A version was permanently deleted. */
     record Removed(SubjectName subject, int version) implements SchemaEvent {}
 
-    /** The record with a key of another form is gone for good: to compaction it is another one than that of its version. */
+    /** A tombstone for a non-canonical key, which compaction treats as distinct from the version's canonical key. */
     record OddKeyRemoved(String key) implements SchemaEvent {}
 
-    /** All versions up to one are hidden. */
+    /** All versions up to {@code lastVersion} were soft-deleted. */
     record SubjectHidden(SubjectName subject, int lastVersion) implements SchemaEvent {}
 
-    /** All hidden versions of a subject, or of all subjects of a context, are gone for good. */
+    /** All soft-deleted versions of a subject, or of all subjects in a context, were permanently deleted. */
     record SubjectCleared(SubjectName subject) implements SchemaEvent {}
 
     /**
-     * What applies to a subject, a context, or the registry.
+     * The config of a subject, a context or the registry was set.
      *
-     * @param settings as Confluent names them; null when nothing is set any more
-     * @param oddKey as that of {@link Written}
+     * @param settings the config, with Confluent's field names; null if it was deleted
+     * @param oddKey see {@link Written}
      */
     record Configured(SubjectName subject, @Nullable Map<String, @Nullable Object> settings, String oddKey)
             implements SchemaEvent {
@@ -51,16 +51,16 @@ public sealed interface SchemaEvent {
         }
     }
 
-    /** What may be done with a subject, a context, or the registry; null when nothing is said any more. */
+    /** The mode of a subject, a context or the registry was set, or deleted if it is null. */
     record ModeSet(SubjectName subject, @Nullable RegistryMode mode, String oddKey) implements SchemaEvent {
         public ModeSet(SubjectName subject, @Nullable RegistryMode mode) {
             this(subject, mode, "");
         }
     }
 
-    /** There is a context, or there is none any more. */
+    /** A context was created or deleted. */
     record ContextKnown(String context, boolean exists) implements SchemaEvent {}
 
-    /** Ids up to these were given once, by context, whatever has been removed since. */
+    /** The highest ID ever assigned in each context, regardless of later deletions. */
     record IdsGiven(Map<String, Integer> highest) implements SchemaEvent {}
 }

@@ -15,8 +15,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Events as the records of Confluent's registry: JSON keys, whose fields stand in a fixed order because another order would be
- * another key to compaction, and JSON values without empty fields.
+ * Serializes events in the record format of Confluent's registry. Keys are JSON with a fixed field order, because
+ * compaction would treat another order as a different key. Values are JSON without empty fields.
  *
  * <pre>
  *  {"keytype":"SCHEMA","subject","version","magic":1}   subject, version, id, md5, schemaType, references, metadata, ruleSet, schema, deleted
@@ -25,16 +25,16 @@ import org.jspecify.annotations.Nullable;
  *  {"keytype":"CONFIG","subject","magic":0}             subject, compatibilityLevel, …
  *  {"keytype":"MODE","subject","magic":0}               subject, mode
  *  {"keytype":"CONTEXT","tenant","context","magic":0}   tenant, context
- *  {"keytype":"NOOP","magic":0}                         highestIds, which is ours: others do not look at this value
+ *  {"keytype":"NOOP","magic":0}                         highestIds, a Millrace extension that other registries ignore
  * </pre>
  *
- * <p>A subject is left out of the key for the whole registry; older registries write null there. Stateless.
+ * <p>Registry-wide keys omit the subject; older registries write null there. Stateless.
  */
 public final class SchemaEventCodec implements EventCodec<SchemaEvent> {
     private static final String TENANT = "default";
     private static final String HIGHEST_IDS = "highestIds";
 
-    /** Fields of a schema's record that have a place of their own in the event. */
+    /** The fields of a schema record that the event models explicitly. */
     private static final List<String> OWN_FIELDS = List.of(
             "subject", "version", "id", "md5", "schemaType", "references", "metadata", "ruleSet", "schema", "deleted");
 
@@ -77,14 +77,14 @@ public final class SchemaEventCodec implements EventCodec<SchemaEvent> {
                 object("keytype", "NOOP", "magic", 0), object(HIGHEST_IDS, ((SchemaEvent.IdsGiven) event).highest()));
     }
 
-    /** The record under the key that it was read with, where that is another one. */
+    /** Returns the record with the key that it was read with, if that key is non-canonical. */
     private static EncodedEvent under(String oddKey, EncodedEvent usual) {
         return oddKey.isEmpty()
                 ? usual
                 : new EncodedEvent(ByteBuffer.wrap(oddKey.getBytes(StandardCharsets.UTF_8)), usual.value());
     }
 
-    /** Size of the value that a version's record has. */
+    /** Returns the size of a version's record value. */
     int valueBytes(SchemaEvent.Written written) {
         return JsonTree.write(value(written)).remaining();
     }
@@ -148,7 +148,7 @@ public final class SchemaEventCodec implements EventCodec<SchemaEvent> {
         return Base64.getEncoder().encodeToString(bytes.array());
     }
 
-    /** References as records and answers have them. */
+    /** Converts references to their form in records and responses. */
     public static List<Map<String, @Nullable Object>> references(List<SchemaReference> references) {
         return references.stream()
                 .map(reference -> object(
@@ -218,14 +218,14 @@ public final class SchemaEventCodec implements EventCodec<SchemaEvent> {
                 subject, version, id, content, deleted, fields, oddKey(written, versionKey(subject, version)));
     }
 
-    /** The key as it is written, where we would write another one. */
+    /** Returns the key as written if it differs from the canonical form. */
     private static String oddKey(ByteBuffer written, Map<String, @Nullable Object> usual) {
         return written.equals(JsonTree.write(usual))
                 ? ""
                 : StandardCharsets.UTF_8.decode(written.duplicate()).toString();
     }
 
-    /** References as records and requests have them. */
+    /** Parses references from their form in records and requests. */
     public static List<SchemaReference> readReferences(@Nullable Object written) {
         if (written == null) {
             return List.of();
@@ -245,7 +245,7 @@ public final class SchemaEventCodec implements EventCodec<SchemaEvent> {
                 .toList();
     }
 
-    @SuppressWarnings("unchecked") // JsonTree makes no other maps.
+    @SuppressWarnings("unchecked") // JsonTree creates only maps of this type.
     private static @Nullable Map<String, @Nullable Object> object(@Nullable Object value) {
         return value instanceof Map<?, ?> ? (Map<String, @Nullable Object>) value : null;
     }

@@ -5,7 +5,7 @@ import java.util.Collection;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Estimates the heap that the parts of one {@link SchemaCatalog} take. Schema texts are not among them. Stateless. */
+/** Estimates the heap size of the parts of a {@link SchemaCatalog}, which holds no schema texts. Stateless. */
 final class SchemaFootprint {
     /** A version, its subject, and their entries in the indexes. */
     private static final int VERSION_BYTES = 500;

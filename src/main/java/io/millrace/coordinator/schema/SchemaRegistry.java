@@ -9,8 +9,9 @@ import io.millrace.coordinator.TimerKey;
 import io.millrace.coordinator.Turn;
 
 /**
- * The coordinator of {@code _schemas}: the one place that gives ids and versions. Parsing, and the comparison with earlier versions,
- * have been done when a schema comes here; {@link #basis} tells whether they still hold. All of its state is durable.
+ * The coordinator of {@code _schemas}, and the only component that assigns IDs and versions. Schemas are parsed and
+ * checked for compatibility before they arrive here; {@link #basis} detects whether that check is still valid. All of
+ * its state is durable.
  */
 public final class SchemaRegistry implements Coordinator<SchemaEvent> {
     private final SchemaCatalog catalog = new SchemaCatalog();
@@ -19,16 +20,19 @@ public final class SchemaRegistry implements Coordinator<SchemaEvent> {
     private final SettingChanges changes;
 
     /**
-     * An empty registry.
+     * Creates an empty registry.
      *
-     * @param heap limits what is added; the broker's copy of the catalog keeps it up to date
+     * @param heap limits additions; the broker's replica of the catalog keeps it up to date
      */
     public SchemaRegistry(HeapAccount heap) {
         this.registration = new Registration(catalog, heap);
         this.changes = new SettingChanges(catalog, heap);
     }
 
-    /** Stands for what a new version of a subject is compared with; another number means that it must be compared again. */
+    /**
+     * Returns a fingerprint of the inputs to a subject's compatibility check. If it changes, the check must be
+     * repeated.
+     */
     public static long basis(SchemaCatalog catalog, SubjectName subject) {
         return 31 * catalog.versions(subject).state()
                 + catalog.settings().configInForce(subject).hashCode();
@@ -41,7 +45,7 @@ public final class SchemaRegistry implements Coordinator<SchemaEvent> {
         return turn.decision();
     }
 
-    @SuppressWarnings("unchecked") // Each command is answered with its own type, as the methods below say.
+    @SuppressWarnings("unchecked") // Each handler below returns the result type of its command.
     private <R> R answer(Turn<SchemaEvent> turn, Command<R> command) {
         return (R) rule(turn, (SchemaCommand<?>) command);
     }

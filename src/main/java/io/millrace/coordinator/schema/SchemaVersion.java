@@ -8,15 +8,15 @@ import java.util.TreeSet;
 import java.util.UUID;
 
 /**
- * What is remembered of a registered version: all but its text. Immutable.
+ * The in-memory form of a registered version, without its schema text. Immutable.
  *
- * @param id the same for the same content within a context
- * @param guid hash of the content
- * @param properties of its metadata, by which clients may look for it
- * @param sizeChars of its text
- * @param oddKeys of records in the log that stand for this version too; none as a rule
- * @param deleted hidden from lists, but still there for those who have its id
- * @param offset of its record in the log; -1 where nobody reads it from there
+ * @param id the schema ID, which is the same for equal content within a context
+ * @param guid the hash of the content
+ * @param properties the metadata properties, by which clients can look it up
+ * @param sizeChars the length of the schema text
+ * @param oddKeys the non-canonical keys of other records for this version; normally empty
+ * @param deleted whether it is soft-deleted: omitted from listings, but still available by ID
+ * @param offset the offset of its record, or -1 if the text is not read from the log
  */
 public record SchemaVersion(
         SubjectName subject,
@@ -51,7 +51,10 @@ public record SchemaVersion(
                 subject, version, id, guid, type, references, properties, sizeChars, oddKeys, true, offset);
     }
 
-    /** This in the place of an older state, whose records of other forms are still in the log. */
+    /**
+     * Returns this version as the successor of an older state, inheriting the non-canonical keys that are still in the
+     * log.
+     */
     SchemaVersion after(SchemaVersion older) {
         if (older.oddKeys.isEmpty()) {
             return this;
@@ -62,7 +65,7 @@ public record SchemaVersion(
                 subject, version, id, guid, type, references, properties, sizeChars, Set.copyOf(keys), deleted, offset);
     }
 
-    /** Whether this is the version of a content, whatever its number. */
+    /** Returns whether this version has the given content. */
     boolean holds(ContentKey content) {
         return guid.equals(content.guid()) && type.equals(content.type());
     }

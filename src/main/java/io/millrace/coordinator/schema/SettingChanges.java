@@ -16,10 +16,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Changes what applies to subjects, contexts and the registry. Part of the registry's machine.
+ * Changes the configs and modes of subjects, contexts and the registry. Part of the registry's state machine.
  *
- * <p>What is said of the whole registry is never taken back by a tombstone, but by a record that says the usual: older registries
- * wrote the same key in another form, whose record would count again once the tombstone is compacted away.
+ * <p>A registry-wide value is reset by writing the default, never by a tombstone. Older registries wrote the same key
+ * in another form, and that record would reappear once the tombstone is compacted away.
  */
 final class SettingChanges {
     private final SchemaCatalog catalog;
@@ -56,12 +56,12 @@ final class SettingChanges {
                 SchemaFootprint.ofSetting(subject, after) - SchemaFootprint.ofSetting(subject, before.orElse(null)));
     }
 
-    /** Removes records that stand for settings which are gone, but whose keys are not those of their tombstones. */
+    /** Removes the records of deleted configs and modes whose keys differ from those of their tombstones. */
     static void sweep(Turn<SchemaEvent> turn, SchemaCatalog catalog) {
         catalog.settings().staleKeys().forEach(key -> turn.emit(new SchemaEvent.OddKeyRemoved(key)));
     }
 
-    /** Takes back what is set for a subject that is gone. */
+    /** Deletes the config and mode of a deleted subject. */
     static void clear(Turn<SchemaEvent> turn, SchemaCatalog catalog, SubjectName subject) {
         if (catalog.settings().mode(subject).isPresent()) {
             turn.emit(new SchemaEvent.ModeSet(subject, null));
@@ -119,7 +119,7 @@ final class SettingChanges {
         return new Granted<>(command.mode());
     }
 
-    /** Hidden versions would be in the way of those that come with numbers of their own. */
+    /** Soft-deleted versions would conflict with imported versions, which bring their own numbers. */
     private void clear(Turn<SchemaEvent> turn, SubjectName scope) {
         for (SubjectName subject : catalog.subjects(scope, true)) {
             for (SchemaVersion version : catalog.versions(subject).all(true)) {

@@ -3,19 +3,19 @@ package io.millrace.coordinator.schema;
 import java.util.Comparator;
 
 /**
- * Name of a subject in its context. Written {@code orders-value} in the default context and {@code :.staging:orders-value} in
- * another; without a name, {@code :.staging:}, it stands for the context itself, and in the default one for the whole registry.
- * Immutable; sorted by context, then by name.
+ * A subject name qualified by its context. It is written {@code orders-value} in the default context and {@code
+ * :.staging:orders-value} in another. An empty name, as in {@code :.staging:}, denotes the context itself or, in the
+ * default context, the whole registry. Immutable; sorted by context, then by name.
  *
- * @param context begins with a dot; a dot alone is the default one
+ * @param context starts with a dot; a single dot is the default context
  */
 public record SubjectName(String context, String name) implements Comparable<SubjectName> {
     public static final String DEFAULT_CONTEXT = ".";
 
-    /** What applies to every subject of the default context, and to the registry. */
+    /** The scope of the registry and of every subject in the default context. */
     public static final SubjectName REGISTRY = new SubjectName(DEFAULT_CONTEXT, "");
 
-    /** What applies where nothing else does. */
+    /** The global scope, used when no more specific value is set. */
     public static final SubjectName EVERYWHERE = new SubjectName(".__GLOBAL", "");
 
     private static final String CONTEXT_START = ":.";
@@ -23,7 +23,7 @@ public record SubjectName(String context, String name) implements Comparable<Sub
     private static final Comparator<SubjectName> ORDER =
             Comparator.comparing(SubjectName::context).thenComparing(SubjectName::name);
 
-    /** The subject that a client or a record names. */
+    /** Parses a subject name from a request or a record. */
     public static SubjectName of(String written) {
         if (!written.startsWith(CONTEXT_START)) {
             return new SubjectName(DEFAULT_CONTEXT, written);
@@ -34,22 +34,22 @@ public record SubjectName(String context, String name) implements Comparable<Sub
                 : new SubjectName(written.substring(1, end), written.substring(end + 1));
     }
 
-    /** What a schema of this subject names as another one: in the same context, unless it says otherwise. */
+    /** Resolves a referenced subject, which is in this subject's context unless it is qualified. */
     public SubjectName sibling(String written) {
         return written.startsWith(CONTEXT_START) ? of(written) : new SubjectName(context, written);
     }
 
-    /** The name with its context, even where that is the default one: for who does not know where it stands. */
+    /** Returns the fully qualified name, even in the default context. */
     public String inFull() {
         return CONTEXT_END + context + CONTEXT_END + name;
     }
 
-    /** What applies to all subjects of this one's context. */
+    /** Returns the scope of this subject's context. */
     public SubjectName ofContext() {
         return name.isEmpty() ? this : new SubjectName(context, "");
     }
 
-    /** Whether this names a context and no subject in it. */
+    /** Returns whether this names a context rather than a subject. */
     public boolean isContext() {
         return name.isEmpty();
     }
@@ -59,7 +59,7 @@ public record SubjectName(String context, String name) implements Comparable<Sub
         return ORDER.compare(this, other);
     }
 
-    /** As clients and records write it. */
+    /** Returns the name as it appears in requests and records. */
     @Override
     public String toString() {
         return context.equals(DEFAULT_CONTEXT) ? name : CONTEXT_END + context + CONTEXT_END + name;

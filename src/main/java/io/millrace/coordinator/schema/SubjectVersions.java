@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/** The versions of one subject in ascending order, hidden ones included. Immutable. */
+/** The versions of one subject in ascending order, including soft-deleted ones. Immutable. */
 public final class SubjectVersions {
     static final SubjectVersions NONE = new SubjectVersions(List.of());
 
@@ -25,7 +25,7 @@ public final class SubjectVersions {
         this.state = mixed;
     }
 
-    /** This with a version added, or put in the place of the one of its number. */
+    /** Returns a copy with a version added, replacing any version with the same number. */
     SubjectVersions with(SchemaVersion version) {
         List<SchemaVersion> changed = new ArrayList<>(versions.size() + 1);
         changed.addAll(versions);
@@ -65,25 +65,25 @@ public final class SubjectVersions {
         return -low - 1;
     }
 
-    /** A version, hidden or not. */
+    /** Looks up a version, even if it is soft-deleted. */
     public Optional<SchemaVersion> find(int version) {
         int index = indexOf(version);
         return index < 0 ? Optional.empty() : Optional.of(versions.get(index));
     }
 
-    /** All versions, or those that are not hidden. */
+    /** Returns the versions, optionally including soft-deleted ones. */
     public List<SchemaVersion> all(boolean withDeleted) {
         return withDeleted
                 ? versions
                 : versions.stream().filter(version -> !version.deleted()).toList();
     }
 
-    /** The newest version that is not hidden. */
+    /** Returns the newest version that is not soft-deleted. */
     public Optional<SchemaVersion> latest() {
         return newest(false);
     }
 
-    /** The newest version. */
+    /** Returns the newest version, optionally including soft-deleted ones. */
     public Optional<SchemaVersion> newest(boolean withDeleted) {
         for (int index = versions.size() - 1; index >= 0; index--) {
             if (withDeleted || !versions.get(index).deleted()) {
@@ -93,7 +93,7 @@ public final class SubjectVersions {
         return Optional.empty();
     }
 
-    /** The newest version of a content, which must be the same to the last character. */
+    /** Returns the newest version with exactly this content. */
     public Optional<SchemaVersion> find(SchemaContent content, boolean withDeleted) {
         return versions.isEmpty()
                 ? Optional.empty()
@@ -110,7 +110,7 @@ public final class SubjectVersions {
         return versions.isEmpty();
     }
 
-    /** Differs when other versions are to be seen. */
+    /** Returns a fingerprint that changes when the visible versions change. */
     long state() {
         return state;
     }

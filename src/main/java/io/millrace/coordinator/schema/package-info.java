@@ -1,8 +1,8 @@
 /**
- * The schema registry as a replicated state machine over {@code _schemas}: which schemas are registered under which subject, with
- * their ids and versions, and what applies to a subject. Records have the format of Confluent's registry, so that the topic can be
- * taken over from one and given back. What a schema means is not known here: texts are compared by their hash, and stay in the log.
- * Pure. May use coordinator, schema, common and common.memory.
+ * The schema registry, a replicated state machine backed by {@code _schemas}: subjects, their versions and schema IDs,
+ * configs and modes. Records use the format of Confluent's registry, so the topic can be migrated in both directions.
+ * Schemas are not interpreted here: texts are compared by hash and stay in the log. Pure. May use coordinator, schema,
+ * common and common.memory.
  */
 @NullMarked
 package io.millrace.coordinator.schema;

@@ -1,32 +1,32 @@
 package io.millrace.coordinator.share;
 
 /**
- * What a consumer says of records that it has. Immutable.
+ * A consumer's acknowledgment of a range of acquired records. Immutable.
  *
- * @param last last offset, inclusive
- * @param restMs how long released records rest before anybody gets them again; {@link #AS_CONFIGURED} for what the group has for that
- * @param error why they are rejected, for a person; empty when the consumer does not say
+ * @param last the last offset, inclusive
+ * @param restMs the backoff before released records are redelivered; {@link #AS_CONFIGURED} for the group's backoff
+ * @param error a human-readable reason for a rejection, or empty if the consumer gave none
  */
 public record Acknowledgement(long first, long last, Verdict verdict, long restMs, String error) {
-    /** Stands for the back-off of the group. */
+    /** Selects the group's configured backoff. */
     public static final long AS_CONFIGURED = -1;
 
-    /** All that Kafka's protocol can say. */
+    /** Creates an acknowledgment with only the fields that Kafka's protocol has. */
     public Acknowledgement(long first, long last, Verdict verdict) {
         this(first, last, verdict, AS_CONFIGURED, "");
     }
 
-    /** What is to become of them. */
+    /** The acknowledgment type. */
     public enum Verdict {
         /** There is no record at this offset. */
         GAP,
-        /** It was worked on. */
+        /** The record was processed successfully. */
         ACCEPT,
-        /** Somebody else may try. */
+        /** The record may be redelivered. */
         RELEASE,
-        /** Nobody should try again. */
+        /** The record must not be redelivered. */
         REJECT,
-        /** It takes longer. */
+        /** The record is still being processed, so its acquisition lock is renewed. */
         RENEW
     }
 }

@@ -1,9 +1,9 @@
 package io.millrace.coordinator.share;
 
 /**
- * Records that a consumer has from now on. Immutable.
+ * A range of records that a consumer has acquired. Immutable.
  *
- * @param last last offset, inclusive
- * @param deliveries how often they were delivered, this time included
+ * @param last the last offset, inclusive
+ * @param deliveries the delivery count, including this delivery
  */
 public record AcquiredRun(long first, long last, int deliveries) {}

@@ -6,9 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * One consumer's turn at a partition: takes what is free, batch after batch, until it has enough. Records that were delivered often
- * come in ever smaller parts, and for the last time alone: so one that makes its consumers fail does not take others down with it.
- * Confined to one call.
+ * Acquires available records of a partition for one consumer, batch by batch, up to its limit. Records with a high
+ * delivery count are delivered in ever smaller ranges, and alone on the last attempt, so that a poison pill does not
+ * make other records fail with it. Confined to one call.
  */
 final class Acquisition {
     private static final int NOT_ISOLATED = -1;
@@ -18,11 +18,14 @@ final class Acquisition {
     private final long nowMs;
     private final List<AcquiredRun> acquired = new ArrayList<>();
 
-    /** Records that were taken, without markers. */
+    /** The number of records acquired, excluding markers. */
     private long count;
-    /** How often the records were delivered that this turn is for, if it is only for a part of those that were delivered together. */
+    /**
+     * The delivery count of the records being isolated, if this acquisition takes only part of a previously delivered
+     * range.
+     */
     private int isolated = NOT_ISOLATED;
-    /** How many more of that part there are. */
+    /** How many more records that part may hold. */
     private long left;
 
     private boolean mayExtend;
@@ -58,14 +61,19 @@ final class Acquisition {
         return acquired;
     }
 
-    /** How many more records there may be; without limit within a batch that is taken whole. */
+    /**
+     * Returns how many more records may be acquired. The limit is not enforced within a batch that is acquired whole.
+     */
     private long room(long wanted) {
         long byCount = claim.maxRecords() - count;
         long byLocks = partition.limits().maxLocks() - partition.lockCount();
         return Math.min(wanted, Math.min(byCount, byLocks));
     }
 
-    /** Consumers pass over markers by themselves, and acknowledge them: that is how they hear of an aborted transaction. */
+    /**
+     * Markers are delivered because consumers learn of aborted transactions from them. Consumers skip and acknowledge
+     * them.
+     */
     private void pass(Run<Delivery> marker) {
         partition.lock(marker, 1, claim.memberId(), nowMs);
         AcquiredRun previous = acquired.isEmpty() ? null : acquired.get(acquired.size() - 1);
@@ -100,7 +108,10 @@ final class Acquisition {
         over = left == 0 || last < free.last();
     }
 
-    /** Records that follow each other are in one range, with the markers around them: a Java consumer hands over one with each poll. */
+    /**
+     * Merges consecutive records and adjacent markers into one range, because the Java consumer returns one range per
+     * poll.
+     */
     private void add(AcquiredRun next) {
         AcquiredRun previous = acquired.isEmpty() ? next : acquired.get(acquired.size() - 1);
         boolean alike = count == 0 || (mayExtend && previous.deliveries() == next.deliveries());

@@ -1,12 +1,12 @@
 package io.millrace.coordinator.share;
 
 /**
- * Where a record is in a share group. Immutable.
+ * The delivery state of a record in a share group. Immutable.
  *
- * @param count how often it was delivered
- * @param memberId who has it; empty when nobody does
- * @param untilMs when its lock is over, or its rest; 0 when it has neither
- * @param together how many records were in one range when it was delivered first, itself included; 0 when it is settled, or was not
+ * @param count the delivery count
+ * @param memberId the member that has acquired it, or empty
+ * @param untilMs when its acquisition lock or backoff expires; 0 if it has neither
+ * @param together the size of the range in which it was first delivered; 0 if it is completed or was never delivered
  */
 record Delivery(RecordState state, int count, String memberId, long untilMs, long together) {
     static final Delivery NEVER = settled(RecordState.AVAILABLE, 0);
@@ -15,12 +15,12 @@ record Delivery(RecordState state, int count, String memberId, long untilMs, lon
         return new Delivery(state, count, "", 0, 0);
     }
 
-    /** One that others may have again from a time on; at once when that is 0. */
+    /** Returns the state of a record that is available again at {@code dueMs}, or immediately if that is 0. */
     static Delivery returned(int count, long dueMs, long together) {
         return new Delivery(RecordState.AVAILABLE, count, "", dueMs, together);
     }
 
-    /** The same for a member that gets the record now, or keeps it. */
+    /** Returns the state after a member acquires the record or renews its lock. */
     Delivery to(String member, int deliveries, long lockedUntilMs) {
         return new Delivery(RecordState.ACQUIRED, deliveries, member, lockedUntilMs, together);
     }

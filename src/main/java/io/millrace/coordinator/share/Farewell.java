@@ -1,14 +1,14 @@
 package io.millrace.coordinator.share;
 
 /**
- * Why nobody is to get a record any more. Immutable.
+ * The reason why a record is no longer delivered. Immutable.
  *
- * @param rejected whether a consumer said so; else it was delivered as often as it may be
- * @param memberId who had it last; empty when nobody knows any more
- * @param error what that member said of it; empty when it said nothing
+ * @param rejected true if a consumer rejected it, false if it reached the delivery limit
+ * @param memberId the member that last acquired it, or empty if unknown
+ * @param error the error that the member reported, or empty
  */
 public record Farewell(boolean rejected, String memberId, String error) {
-    /** Most characters of an error that are kept. */
+    /** Longer errors are truncated to this length. */
     public static final int MAX_ERROR_CHARS = 4_096;
 
     public Farewell {

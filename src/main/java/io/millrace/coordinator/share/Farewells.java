@@ -4,15 +4,15 @@ import io.millrace.coordinator.share.OffsetRuns.Run;
 import java.util.Optional;
 
 /**
- * Why the records of a partition are given up whose dead letters are not written yet. Owned by its partition. Not stored: a new leader
- * knows only how often they were delivered.
+ * The failure reasons of a partition's records that are waiting to be written to the DLQ. Owned by its partition. Not
+ * persisted: a new leader knows only the delivery counts.
  */
 final class Farewells {
-    /** So that consumers which say much while letters wait do not fill the memory. */
+    /** Bounds the memory used by long error messages while DLQ writes are pending. */
     private static final int MAX_CHARS = 1 << 20;
 
     private final OffsetRuns<Farewell> runs = new OffsetRuns<>();
-    /** Of all errors since there was none left. */
+    /** The total length of the errors added since the set was last empty. */
     private int chars;
 
     void put(long first, long last, Farewell why) {

@@ -1,10 +1,10 @@
 package io.millrace.coordinator.share;
 
 /**
- * Records that are given up as soon as their dead letters are written. Immutable.
+ * A range of failed records that are archived once they have been written to the DLQ. Immutable.
  *
- * @param last last offset, inclusive
- * @param deliveries how often they were delivered
- * @param redrives how often they were given up before and came back
+ * @param last the last offset, inclusive
+ * @param deliveries the delivery count
+ * @param redrives how many times they have been redriven before
  */
 public record GivenUpRun(long first, long last, int deliveries, Farewell why, int redrives) {}

@@ -8,10 +8,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * What holds for offsets, kept as runs: neighbours for which the same holds are one run. Owned by one machine. Invariant: runs do not
- * overlap, and of two that touch the values differ.
+ * A run-length encoded map from offsets to values. Owned by one state machine. Invariant: runs do not overlap, and
+ * adjacent runs have different values.
  *
- * @param <V> immutable, compared by {@code equals}
+ * @param <V> an immutable value type, compared by {@code equals}
  */
 final class OffsetRuns<V> {
     private final TreeMap<Long, Run<V>> byFirst = new TreeMap<>();
@@ -31,7 +31,7 @@ final class OffsetRuns<V> {
         }
     }
 
-    /** Says what holds for these offsets from now on. */
+    /** Sets the value of a range of offsets. */
     void put(long first, long last, V value) {
         remove(first, last);
         long from = first;
@@ -50,7 +50,7 @@ final class OffsetRuns<V> {
         byFirst.put(from, new Run<>(from, to, value));
     }
 
-    /** Says that nothing holds for these offsets any more. */
+    /** Removes the values of a range of offsets. */
     void remove(long first, long last) {
         Map.Entry<Long, Run<V>> before = byFirst.lowerEntry(first);
         if (before != null && before.getValue().last() >= first) {
@@ -77,7 +77,7 @@ final class OffsetRuns<V> {
         }
     }
 
-    /** What holds for some of these offsets, cut to them, in order; a copy. */
+    /** Returns a copy of the runs that overlap a range, clipped to it, in order. */
     List<Run<V>> within(long first, long last) {
         List<Run<V>> found = new ArrayList<>();
         if (first > last) {
@@ -93,7 +93,7 @@ final class OffsetRuns<V> {
         return found;
     }
 
-    /** Every run, in order; a copy. */
+    /** Returns a copy of all runs, in order. */
     List<Run<V>> all() {
         return List.copyOf(byFirst.values());
     }
@@ -110,7 +110,7 @@ final class OffsetRuns<V> {
         return byFirst.values();
     }
 
-    /** How many runs there are. */
+    /** Returns the number of runs. */
     int size() {
         return byFirst.size();
     }

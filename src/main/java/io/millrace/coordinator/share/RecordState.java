@@ -2,21 +2,21 @@ package io.millrace.coordinator.share;
 
 import io.millrace.common.Invariants;
 
-/** What became of a record in a share group, with the numbers that Kafka stores. */
+/** The state of a record in a share group, with the codes that Kafka stores. */
 public enum RecordState {
-    /** Anybody may have it. */
+    /** Any consumer can acquire the record. */
     AVAILABLE(0),
 
-    /** A consumer has it. */
+    /** A consumer holds the acquisition lock. */
     ACQUIRED(1),
 
-    /** It was worked on. */
+    /** The record was processed successfully. */
     ACKNOWLEDGED(2),
 
-    /** It is given up, and its dead letter is not written yet. */
+    /** The record has failed and is waiting to be written to the DLQ. */
     ARCHIVING(3),
 
-    /** It is given up. */
+    /** The record is no longer eligible for delivery. */
     ARCHIVED(4);
 
     private final int code;
@@ -29,12 +29,12 @@ public enum RecordState {
         return code;
     }
 
-    /** Whether nobody will have the record any more. */
+    /** Returns whether the state is final. */
     public boolean isTerminal() {
         return this == ACKNOWLEDGED || this == ARCHIVED;
     }
 
-    /** The state that is stored with this number. */
+    /** Returns the state with this stored code. */
     public static RecordState of(int code) {
         Invariants.check(code >= 0 && code < values().length, "unknown record state %d", code);
         return values()[code];

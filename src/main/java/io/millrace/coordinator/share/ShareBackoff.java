@@ -1,17 +1,17 @@
 package io.millrace.coordinator.share;
 
 /**
- * How long a record that a consumer has released rests before the next one gets it. Immutable.
+ * The exponential backoff before a released record is redelivered. Immutable.
  *
- * @param firstMs after the first delivery; 0 for not at all, as in Kafka
- * @param multiplier how many times longer each further time
- * @param maxMs longest rest
+ * @param firstMs the backoff after the first delivery; 0 for none, as in Kafka
+ * @param multiplier the factor applied for each further delivery
+ * @param maxMs the maximum backoff
  */
 public record ShareBackoff(int firstMs, int multiplier, int maxMs) {
-    /** None gets any. */
+    /** No backoff. */
     public static final ShareBackoff NONE = new ShareBackoff(0, 1, 0);
 
-    /** The rest after so many deliveries. */
+    /** Returns the backoff for a delivery count. */
     long afterMs(int deliveries) {
         long rest = firstMs;
         for (int delivery = 1; delivery < deliveries && rest < maxMs; delivery++) {

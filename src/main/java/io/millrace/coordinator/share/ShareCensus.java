@@ -6,16 +6,16 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 
 /**
- * What people want to know of one partition in a share group. Immutable by convention.
+ * Statistics of one share partition, for monitoring. Immutable by convention.
  *
- * @param startOffset first record that is not settled
- * @param endOffset first record that nobody has had
- * @param free records below that which anybody may have
- * @param resting records that were released and are for nobody yet
- * @param givenUp records that wait for their dead letters
- * @param firstLockEndMs monotonic time at which the oldest lock is over; empty when consumers have nothing
- * @param inFlight how many records each consumer has
- * @param attempts how many records are not settled after so many deliveries
+ * @param startOffset the first offset that is not completed
+ * @param endOffset the first offset that has never been delivered
+ * @param free the available records below the end offset
+ * @param resting the released records that are in backoff
+ * @param givenUp the records waiting to be written to the DLQ
+ * @param firstLockEndMs the monotonic time at which the first acquisition lock expires; empty if no record is acquired
+ * @param inFlight the number of acquired records by member
+ * @param attempts the number of uncompleted records by delivery count
  */
 public record ShareCensus(
         long startOffset,

@@ -3,12 +3,13 @@ package io.millrace.coordinator.share;
 import java.util.List;
 
 /**
- * A consumer that would have records. Immutable.
+ * A consumer's request to acquire records. Immutable.
  *
- * @param batches what was read for it, in order, beginning with the offset that {@link SharePartition#nextOffset} said
- * @param maxRecords it asks for at most so many; whole batches may exceed it
- * @param exact whether batches are cut instead (KIP-1206)
- * @param batchSize records after which a new range begins, so that they are acknowledged in handy parts; at the end of a batch
+ * @param batches the batches read for it, in order, starting at {@link SharePartition#nextOffset}
+ * @param maxRecords the maximum number of records, which a whole batch may exceed
+ * @param exact whether batches are split to enforce {@code maxRecords} (KIP-1206)
+ * @param batchSize the record count after which a new range starts at the next batch boundary, so that records are
+ *     acknowledged in manageable chunks
  */
 public record ShareClaim(String memberId, List<Batch> batches, int maxRecords, boolean exact, int batchSize) {
     public ShareClaim {
@@ -16,11 +17,11 @@ public record ShareClaim(String memberId, List<Batch> batches, int maxRecords, b
     }
 
     /**
-     * Offsets of a batch of the log that was read, with those in front of it that no batch has.
+     * The offset range of a record batch that was read, including any gap before it.
      *
-     * @param last last offset, inclusive
-     * @param hidden whether consumers get nothing of it: records of aborted transactions
-     * @param marker whether there are only markers in it, which consumers pass over by themselves
+     * @param last the last offset, inclusive
+     * @param hidden whether it is withheld from consumers because its transaction was aborted
+     * @param marker whether it holds only transaction markers, which consumers skip themselves
      */
     public record Batch(long first, long last, boolean hidden, boolean marker) {
         public Batch(long first, long last, boolean hidden) {

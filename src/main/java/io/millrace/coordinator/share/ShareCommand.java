@@ -3,26 +3,29 @@ package io.millrace.coordinator.share;
 import io.millrace.coordinator.Command;
 import java.util.List;
 
-/** A wish about the stored state of one partition in one share group; it is answered with what is stored then. Immutable. */
+/** A request on the persisted state of one share partition. The response is the resulting state. Immutable. */
 public sealed interface ShareCommand extends Command<ShareState> {
-    /** Stands for an epoch that the sender does not know, and that fences nobody. */
+    /** An epoch that the sender does not know. It causes no fencing. */
     int ANY_EPOCH = -1;
 
     ShareKey key();
 
-    /** A leader that begins with an outdated state delivers again what is settled. */
+    /** A leader that starts from stale state would redeliver completed records. */
     @Override
     default boolean needsLatest() {
         return true;
     }
 
-    /** Begins where the group's policy says, unless it has begun ({@link ShareState#UNSET}), or begins anew at an offset. */
+    /**
+     * Resets the state to a start offset. With {@link ShareState#UNSET}, existing state is kept, and new state starts
+     * where the group's reset policy says.
+     */
     record Initialize(ShareKey key, int stateEpoch, long startOffset) implements ShareCommand {}
 
-    /** Reads all; a leader says its epoch, so that those before it cannot write any more. */
+    /** Reads the whole state. A leader passes its epoch to fence writes from earlier leaders. */
     record Read(ShareKey key, int leaderEpoch) implements ShareCommand {}
 
-    /** Keeps what has changed, in the order in which it did. */
+    /** Persists state changes, in the order in which they happened. */
     record Write(
             ShareKey key, int stateEpoch, int leaderEpoch, long startOffset, long settledCount, List<StoredRun> changes)
             implements ShareCommand {
@@ -31,6 +34,6 @@ public sealed interface ShareCommand extends Command<ShareState> {
         }
     }
 
-    /** Forgets all, if there is something. */
+    /** Deletes the state, if any. */
     record Delete(ShareKey key) implements ShareCommand {}
 }

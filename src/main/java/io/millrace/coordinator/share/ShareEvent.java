@@ -2,20 +2,23 @@ package io.millrace.coordinator.share;
 
 import java.util.List;
 
-/** A change of what is stored of a share group; each is one record of {@code __share_group_state}. Immutable. */
+/**
+ * A change to the persisted state of a share partition. Each event is one record of {@code __share_group_state}.
+ * Immutable.
+ */
 public sealed interface ShareEvent {
     ShareKey key();
 
     /**
-     * All that is known of a partition.
+     * The full state of a share partition.
      *
-     * @param number of this snapshot, for people
-     * @param createdMs wall-clock time of the first write since it was begun
-     * @param writtenMs wall-clock time of this record
+     * @param number the snapshot's sequence number, for diagnostics
+     * @param createdMs the wall-clock time of the first write since initialization
+     * @param writtenMs the wall-clock time of this record
      */
     record Snapshot(ShareKey key, int number, ShareState state, long createdMs, long writtenMs) implements ShareEvent {}
 
-    /** What is different since the last record of the partition. */
+    /** The changes since the partition's previous record. */
     record Update(
             ShareKey key, int number, int leaderEpoch, long startOffset, long settledCount, List<StoredRun> changes)
             implements ShareEvent {

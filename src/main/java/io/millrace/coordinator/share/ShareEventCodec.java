@@ -11,16 +11,16 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Share group events as Kafka's records of {@code __share_group_state}. A key is kind, group string, topic id, partition int32. Values
- * are flexible, of version 0:
+ * Serializes share state events in Kafka's {@code __share_group_state} record format. A key holds the record type,
+ * group string, topic ID and partition int32. Values are flexible, version 0:
  *
  * <pre>
- *  0 snapshot  number, state epoch, leader epoch int32 · start offset int64 · created, written ms int64 · runs · settled int32 (tag 0)
- *  1 update    number, leader epoch int32 · start offset int64 · runs · settled int32 (tag 0)
+ *  0 snapshot  number, state epoch, leader epoch int32 · start offset int64 · created, written ms int64 · runs · completed int32 (tag 0)
+ *  1 update    number, leader epoch int32 · start offset int64 · runs · completed int32 (tag 0)
  *    run       first, last offset int64 · state int8 · deliveries int16
  * </pre>
  *
- * Stateless.
+ * <p>Stateless.
  */
 public final class ShareEventCodec implements EventCodec<ShareEvent> {
     private static final int SNAPSHOT = 0;

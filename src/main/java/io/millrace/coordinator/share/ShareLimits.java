@@ -1,29 +1,32 @@
 package io.millrace.coordinator.share;
 
 /**
- * What a share group may do with one partition. Immutable.
+ * The delivery limits of a share partition. Immutable.
  *
- * @param lockMs how long a record belongs to the consumer that it was delivered to
- * @param maxDeliveries how often a record is delivered before it is given up
- * @param maxLocks records that consumers may have at the same time
- * @param backoff between deliveries
- * @param deadLetters whether a record is given up only once somebody has written its dead letter
+ * @param lockMs the duration of an acquisition lock
+ * @param maxDeliveries the delivery count limit
+ * @param maxLocks the maximum number of records acquired at the same time
+ * @param backoff the backoff between deliveries
+ * @param deadLetters whether a failed record is archived only after it has been written to the DLQ
  */
 public record ShareLimits(int lockMs, int maxDeliveries, int maxLocks, ShareBackoff backoff, boolean deadLetters) {
-    /** Limits of a group without dead letters. */
+    /** Creates limits for a group without a DLQ. */
     public ShareLimits(int lockMs, int maxDeliveries, int maxLocks, ShareBackoff backoff) {
         this(lockMs, maxDeliveries, maxLocks, backoff, false);
     }
 
-    /** Deliveries after which records are offered in smaller parts, so that one that makes consumers fail is found. */
+    /** Returns the delivery count from which records are delivered in smaller ranges, to isolate a poison pill. */
     int isolatedAfter() {
         return Math.max(2, (maxDeliveries + 1) / 2);
     }
 
-    /** How many of the records that were delivered together come together again, after so many deliveries: half of them, a quarter, ... */
+    /**
+     * Returns how many records of a range are redelivered together at this delivery count: half, then a quarter, and so
+     * on.
+     */
     long partOf(long together, int deliveries) {
         if (maxDeliveries > 2 && deliveries == maxDeliveries - 1) {
-            return 1; // The last chance is for each alone.
+            return 1; // On its last attempt, each record is delivered alone.
         }
         int halvings = Math.min(62, Math.max(0, deliveries - isolatedAfter() + 1));
         return Math.max(1, together >> halvings);

@@ -4,7 +4,7 @@ import io.millrace.common.Invariants;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 
-/** How many records are locked, and until when. Owned by its partition. */
+/** Counts locked records by expiry time. Owned by its partition. */
 final class ShareLocks {
     private final TreeMap<Long, Long> countsByEnd = new TreeMap<>();
     private long count;
@@ -27,7 +27,7 @@ final class ShareLocks {
         return count;
     }
 
-    /** When the first lock is over. */
+    /** Returns when the first lock expires. */
     OptionalLong firstMs() {
         return countsByEnd.isEmpty() ? OptionalLong.empty() : OptionalLong.of(countsByEnd.firstKey());
     }

@@ -10,52 +10,53 @@ import java.util.OptionalLong;
 import java.util.function.Predicate;
 
 /**
- * Who has which record of one partition in one share group. Owned by the host of the group, beside the partition's leader.
+ * The acquisition and delivery state of the records of one share partition. Owned by the group's host on the partition
+ * leader.
  *
- * <p>Everything is decided in memory and at once; what has to outlive the node is collected for {@link #takeChanges}. An answer that
- * rests on changes waits until they are stored. When that fails, this machine is dropped and made anew from what is stored: nothing is
- * ever taken back.
+ * <p>All operations are synchronous and in memory. Changes that must be durable are collected for {@link #takeChanges},
+ * and a response that depends on them waits until they are persisted. If that fails, this instance is discarded and
+ * rebuilt from the persisted state; there is no rollback.
  */
 public final class SharePartition {
-    /** So that a partition with a hole at every other offset costs bounded memory, and a bounded record in the log. */
+    /** Bounds memory use and the size of the state record when the partition is highly fragmented. */
     static final int MAX_RUNS = 10_000;
 
     private final ShareRecords records;
     private ShareLimits limits;
 
     /**
-     * A partition as it is stored.
+     * Restores a partition from persisted state.
      *
-     * @param stored in the order in which it was stored: what comes later is truer
+     * @param stored the runs in write order; later ones override earlier ones
      */
     public SharePartition(ShareLimits limits, long startOffset, List<StoredRun> stored) {
         this.limits = limits;
         this.records = new ShareRecords(startOffset, stored, limits.maxDeliveries());
     }
 
-    /** A partition that begins at an offset, which has to be stored first. */
+    /** Creates a new partition whose start offset has yet to be persisted. */
     public static SharePartition beginning(ShareLimits limits, long startOffset) {
         SharePartition partition = new SharePartition(limits, startOffset, List.of());
         partition.records.startIsNew();
         return partition;
     }
 
-    /** Takes new limits; they hold for what is delivered from now on. */
+    /** Sets new limits, which apply to subsequent deliveries. */
     public void limit(ShareLimits changed) {
         limits = changed;
     }
 
-    /** First offset that is not settled. */
+    /** Returns the first offset that is not completed. */
     public long startOffset() {
         return records.startOffset();
     }
 
-    /** First offset that nobody has had yet. */
+    /** Returns the first offset that has never been delivered. */
     public long endOffset() {
         return records.endOffset();
     }
 
-    /** Where to read for the next consumer; empty while as much is out as may be. */
+    /** Returns the next fetch offset, or empty while the limit on locks or runs is reached. */
     public OptionalLong nextOffset() {
         if (records.lockCount() >= limits.maxLocks()) {
             return OptionalLong.empty();
@@ -68,7 +69,7 @@ public final class SharePartition {
         return records.runs().size() < MAX_RUNS ? OptionalLong.of(endOffset()) : OptionalLong.empty();
     }
 
-    /** Gives a consumer what is free among the records that were read for it. */
+    /** Acquires the available records among those read for a consumer. */
     public List<AcquiredRun> acquire(ShareClaim claim, long nowMs) {
         return new Acquisition(this, claim, nowMs).run();
     }
@@ -81,7 +82,7 @@ public final class SharePartition {
         return records.lockCount();
     }
 
-    /** Free parts of these offsets, in order; offsets that nobody has had are a part of their own. */
+    /** Returns the available runs in a range, in order. Offsets from the end offset on form a separate run. */
     List<Run<Delivery>> free(long first, long last) {
         List<Run<Delivery>> free = new ArrayList<>();
         for (Run<Delivery> run : records.within(first, last)) {
@@ -95,23 +96,23 @@ public final class SharePartition {
         return free;
     }
 
-    /** Gives these offsets, which are free, to a member. */
+    /** Locks an available run for a member. */
     void lock(Run<Delivery> free, int deliveries, String memberId, long nowMs) {
         records.lock(free, deliveries, memberId, nowMs + limits.lockMs());
     }
 
-    /** These offsets were given to a member in one range. */
+    /** Records that these offsets were delivered as one range. */
     void delivered(AcquiredRun range) {
         records.delivered(range.first(), range.last());
     }
 
-    /** Says that there is nothing for consumers at these offsets, which are free. */
+    /** Archives available offsets that hold nothing to deliver. */
     void hide(long first, long last) {
         records.settle(first, last, RecordState.ARCHIVED, 0);
         records.advance();
     }
 
-    /** Does what a member says of its records, all of it or, with the reason why not, nothing. */
+    /** Applies a member's acknowledgments atomically. On error, none is applied. */
     public Optional<Refusal> acknowledge(String memberId, List<Acknowledgement> said, long nowMs) {
         for (Acknowledgement each : said) {
             Optional<Refusal> refusal = admit(memberId, each);
@@ -130,7 +131,7 @@ public final class SharePartition {
 
     private Optional<Refusal> admit(String memberId, Acknowledgement said) {
         if (said.last() < startOffset()) {
-            return Optional.empty(); // Settled long ago, by retention or by somebody else.
+            return Optional.empty(); // Already completed, by retention or by another consumer.
         }
         if (said.last() >= endOffset()) {
             return Optional.of(new Refusal(
@@ -165,7 +166,7 @@ public final class SharePartition {
         }
     }
 
-    /** Others may try from a time on, unless there were enough who did. */
+    /** Makes a run available again at {@code dueMs}, unless it has reached the delivery limit. */
     private void giveBack(Run<Delivery> run, long dueMs, long nowMs) {
         Delivery delivery = run.value();
         if (delivery.count() >= limits.maxDeliveries()) {
@@ -184,12 +185,12 @@ public final class SharePartition {
         }
     }
 
-    /** The first records whose dead letters are to be written, all for the same reason. */
+    /** Returns the first range that is waiting to be written to the DLQ. Its records share one failure reason. */
     public Optional<GivenUpRun> givenUp() {
         return records.givenUp();
     }
 
-    /** The dead letters of these records are written, or there is nothing to write. */
+    /** Archives records that have been written to the DLQ or have nothing to write. */
     public void archive(long first, long last) {
         for (Run<Delivery> run : records.takeGivenUp(first, last)) {
             records.settle(
@@ -198,7 +199,7 @@ public final class SharePartition {
         records.advance();
     }
 
-    /** These records get another last chance from a time on, instead of dead letters. */
+    /** Gives records one more delivery attempt at {@code dueMs}, instead of writing them to the DLQ. */
     public void spare(long first, long last, long dueMs) {
         for (Run<Delivery> run : records.takeGivenUp(first, last)) {
             records.giveBack(run, Math.min(run.value().count(), limits.maxDeliveries() - 1), dueMs);
@@ -206,10 +207,10 @@ public final class SharePartition {
     }
 
     /**
-     * Has the group work on a record again that is settled, as if nobody had had it.
+     * Redrives a completed record, making it available with a delivery count of zero.
      *
-     * @param times how often it came back, this time included
-     * @return false when it is not settled: then it is on its way already
+     * @param times the number of redrives, including this one
+     * @return false if the record is not completed and therefore still pending
      */
     public boolean reopen(long offset, int times) {
         boolean settled = offset < startOffset()
@@ -226,12 +227,12 @@ public final class SharePartition {
         return records.runs().size();
     }
 
-    /** Whether there are so many holes that no more may be made. */
+    /** Returns whether the run limit is reached, so that no more gaps may be created. */
     public boolean isFull() {
         return records.runs().size() >= MAX_RUNS;
     }
 
-    /** Settles a record that nobody has, without a consumer; false when somebody has it, or it is settled already. */
+    /** Completes an available record without a consumer. Returns false if the record is not available. */
     public boolean settle(long offset, boolean accepted) {
         records.extendTo(offset + 1);
         boolean free = records.within(offset, offset).stream()
@@ -244,12 +245,12 @@ public final class SharePartition {
         return free;
     }
 
-    /** A member is gone: gives back all that it has. */
+    /** Releases all records of a member that has left. */
     public void release(String memberId) {
         giveBackWhere(delivery -> delivery.belongsTo(memberId));
     }
 
-    /** Gives back whatever anybody has, and ends all rests; says how many records that were. */
+    /** Releases all acquired records and ends all backoffs. Returns the number of records affected. */
     public long releaseAll() {
         long released = 0;
         for (Run<Delivery> run : records.runs().all()) {
@@ -263,7 +264,7 @@ public final class SharePartition {
         return released;
     }
 
-    /** When the next lock is over, or the next rest; empty when there is none. */
+    /** Returns when the next lock or backoff expires, or empty if there is none. */
     public OptionalLong nextTimeoutMs() {
         OptionalLong lock = records.firstLockMs();
         OptionalLong rest = records.firstRestMs();
@@ -272,7 +273,7 @@ public final class SharePartition {
                 : lock.isPresent() ? lock : rest;
     }
 
-    /** Gives back what was not acknowledged in time, and what has rested. */
+    /** Releases the records whose lock or backoff has expired. */
     public void expire(long nowMs) {
         if (isOver(records.firstLockMs(), nowMs)) {
             giveBackWhere(delivery -> delivery.state() == RecordState.ACQUIRED && delivery.untilMs() <= nowMs);
@@ -300,41 +301,47 @@ public final class SharePartition {
         records.advance();
     }
 
-    /** Retention has taken what is below this offset. */
+    /** Advances to the log start offset after retention has deleted records. */
     public void logStartsAt(long offset) {
         if (offset > startOffset()) {
             records.cutBelow(offset);
         }
     }
 
-    /** The log ends here: what the group had behind that was lost with its leader, and will be other records. */
+    /**
+     * Truncates to the log end offset. Records beyond it were lost with the previous leader, and their offsets will be
+     * reused.
+     */
     public void logEndsAt(long offset) {
         if (offset < endOffset()) {
             records.cutFrom(offset);
         }
     }
 
-    /** Whether there is something to be stored. */
+    /** Returns whether there are changes to persist. */
     public boolean hasChanges() {
         return records.hasChanges();
     }
 
-    /** What has to be stored since the last time, in the order in which it happened; with {@link #startOffset} it is all. */
+    /**
+     * Returns and clears the changes to persist, in order. Together with {@link #startOffset}, they are the complete
+     * update.
+     */
     public List<StoredRun> takeChanges() {
         return records.takeChanges();
     }
 
-    /** How many records are settled behind the first that is not. */
+    /** Returns the number of completed records after the start offset. */
     public long settledCount() {
         return records.settledCount();
     }
 
-    /** How the records stand now. */
+    /** Returns the current statistics. */
     public ShareCensus census() {
         return ShareCensus.of(records);
     }
 
-    /** Every run, for comparing with a twin. */
+    /** Returns all runs, for comparing two instances. */
     OffsetRuns<Delivery> runs() {
         return records.runs();
     }

@@ -7,23 +7,23 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Where the records of one partition are in one share group, and what of that is not stored yet. Owned by its {@link SharePartition}, which
- * decides; this class only keeps count.
+ * The record states of one share partition, and the changes not yet persisted. Owned by its {@link SharePartition},
+ * which makes the decisions; this class only does the bookkeeping.
  *
  * <pre>
- *      startOffset                                     endOffset
- *           │ available, acquired, acknowledged, archived  │ nobody has had these
- *  settled ─┴──────────────────────────────────────────────┴──────────────────────►
+ *        startOffset                                     endOffset
+ *             │ available, acquired, acknowledged, archived  │ never delivered
+ *  completed ─┴──────────────────────────────────────────────┴──────────────────────►
  * </pre>
  *
- * Invariant: runs cover all offsets from start to end, and the first of them is not terminal.
+ * <p>Invariant: the runs cover all offsets from start to end, and the first run is not terminal.
  */
 final class ShareRecords {
     private final OffsetRuns<Delivery> runs = new OffsetRuns<>();
     private final ShareLocks locks = new ShareLocks();
     private final ShareLocks rests = new ShareLocks();
     private final Farewells farewells = new Farewells();
-    /** How often records came back that had been given up; not stored. */
+    /** The redrive counts of records. Not persisted. */
     private final OffsetRuns<Integer> redrives = new OffsetRuns<>();
 
     private final List<StoredRun> changes = new ArrayList<>();
@@ -31,7 +31,7 @@ final class ShareRecords {
     private long endOffset;
     private long storedStartOffset;
 
-    /** Records as they are stored: what comes later is truer. */
+    /** Restores the persisted runs. Later ones override earlier ones. */
     ShareRecords(long startOffset, List<StoredRun> stored, int maxDeliveries) {
         this.startOffset = startOffset;
         this.endOffset = startOffset;
@@ -51,14 +51,17 @@ final class ShareRecords {
         advance();
     }
 
-    /** Which records were delivered together is not stored; those that came back together most likely were. */
+    /**
+     * Delivery ranges are not persisted, so records that were released together are assumed to have been delivered
+     * together.
+     */
     private static Delivery asStored(StoredRun run) {
         return run.state() == RecordState.AVAILABLE && run.deliveries() > 0
                 ? Delivery.returned(run.deliveries(), 0, run.last() - run.first() + 1)
                 : Delivery.settled(run.state(), run.deliveries());
     }
 
-    /** Nothing is stored of records that consumers had when the last leader went. */
+    /** Records that were acquired when the previous leader stopped have no persisted state. */
     private void fillGaps() {
         long expected = startOffset;
         for (Run<Delivery> run : runs.all()) {
@@ -69,7 +72,7 @@ final class ShareRecords {
         }
     }
 
-    /** Has the start stored, though it is where the records were made with. */
+    /** Marks the initial start offset as not yet persisted. */
     void startIsNew() {
         storedStartOffset = ShareState.UNSET;
     }
@@ -86,12 +89,12 @@ final class ShareRecords {
         return runs;
     }
 
-    /** Records that consumers have. */
+    /** Returns the number of acquired records. */
     long lockCount() {
         return locks.count();
     }
 
-    /** These offsets, cut to what is not settled for good, in order; a copy. */
+    /** Returns a copy of the runs in a range, clipped to the start offset, in order. */
     List<Run<Delivery>> within(long first, long last) {
         return runs.within(Math.max(first, startOffset), last);
     }
@@ -101,13 +104,13 @@ final class ShareRecords {
         endOffset = Math.max(endOffset, last + 1);
     }
 
-    /** A member has these from now on. */
+    /** Locks a run for a member. */
     void lock(Run<Delivery> run, int deliveries, String memberId, long untilMs) {
         put(run.first(), run.last(), run.value().to(memberId, deliveries, untilMs));
         locks.add(untilMs, run.count());
     }
 
-    /** A member got these in one range, some of them maybe for the first time. */
+    /** Records that these offsets were delivered as one range, for those that are delivered for the first time. */
     void delivered(long first, long last) {
         for (Run<Delivery> run : runs.within(first, last)) {
             if (run.value().together() == 0) {
@@ -116,18 +119,18 @@ final class ShareRecords {
         }
     }
 
-    /** Nobody has these any more; whoever calls says at once what becomes of them. */
+    /** Drops the locks of a run. The caller must set its new state immediately. */
     void unlock(Run<Delivery> run) {
         locks.remove(run.value().untilMs(), run.count());
     }
 
-    /** What became of these outlives this machine. */
+    /** Sets the state of a range and queues the change for persistence. */
     void settle(long first, long last, RecordState state, int deliveries) {
         put(first, last, Delivery.settled(state, deliveries));
         changes.add(new StoredRun(first, last, state, deliveries));
     }
 
-    /** Others may have these again, at once or from a time on, which is not stored. */
+    /** Makes a run available again, immediately or at {@code dueMs}. The due time is not persisted. */
     void giveBack(Run<Delivery> run, int deliveries, long dueMs) {
         put(
                 run.first(),
@@ -145,13 +148,13 @@ final class ShareRecords {
         put(run.first(), run.last(), Delivery.returned(delivery.count(), 0, delivery.together()));
     }
 
-    /** These are given up once their dead letters are written. */
+    /** Marks a run to be archived once it has been written to the DLQ. */
     void giveUp(Run<Delivery> run, Farewell why) {
         settle(run.first(), run.last(), RecordState.ARCHIVING, run.value().count());
         farewells.put(run.first(), run.last(), why);
     }
 
-    /** The first records that wait for their dead letters, all for the same reason. */
+    /** Returns the first range that is waiting to be written to the DLQ. Its records share one failure reason. */
     Optional<GivenUpRun> givenUp() {
         return farewells.first().map(why -> {
             Run<Delivery> run = runs.within(why.first(), why.last()).get(0);
@@ -167,7 +170,7 @@ final class ShareRecords {
         });
     }
 
-    /** These are as if nobody had had them, though all of them may be settled; says how often that has happened. */
+    /** Resets a range to never delivered, even below the start offset, and records its redrive count. */
     void reopen(long first, long last, int times) {
         if (first < startOffset) {
             settle(first, startOffset - 1, RecordState.ACKNOWLEDGED, 0);
@@ -177,14 +180,14 @@ final class ShareRecords {
         redrives.put(first, last, times);
     }
 
-    /** Nobody has had what is below this offset either. */
+    /** Extends the end offset, marking the new offsets as never delivered. */
     void extendTo(long offset) {
         if (offset > endOffset) {
             put(endOffset, offset - 1, Delivery.NEVER);
         }
     }
 
-    /** Takes out of these what waits for dead letters; whoever calls says at once what becomes of it. */
+    /** Takes the runs in a range that are waiting for the DLQ. The caller must set their new state immediately. */
     List<Run<Delivery>> takeGivenUp(long first, long last) {
         farewells.remove(first, last);
         return within(first, last).stream()
@@ -192,17 +195,17 @@ final class ShareRecords {
                 .toList();
     }
 
-    /** When the first lock is over. */
+    /** Returns when the first lock expires. */
     OptionalLong firstLockMs() {
         return locks.firstMs();
     }
 
-    /** When the first rest is over. */
+    /** Returns when the first backoff expires. */
     OptionalLong firstRestMs() {
         return rests.firstMs();
     }
 
-    /** Moves the start behind what is settled. */
+    /** Advances the start offset past completed records. */
     void advance() {
         Optional<Run<Delivery>> first = runs.first();
         while (first.isPresent() && first.get().value().state().isTerminal()) {
@@ -223,7 +226,7 @@ final class ShareRecords {
         }
     }
 
-    /** Forgets what is from an offset on: other records will stand there. */
+    /** Drops the state from an offset on, because those offsets will be reused. */
     void cutFrom(long offset) {
         stopClocks(offset, endOffset - 1);
         runs.remove(offset, endOffset - 1);
@@ -234,7 +237,7 @@ final class ShareRecords {
         startOffset = Math.min(startOffset, offset);
     }
 
-    /** Forgets what is below an offset. */
+    /** Drops the state below an offset. */
     void cutBelow(long offset) {
         stopClocks(startOffset, offset - 1);
         runs.removeBelow(offset);

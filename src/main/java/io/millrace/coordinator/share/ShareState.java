@@ -3,19 +3,20 @@ package io.millrace.coordinator.share;
 import java.util.List;
 
 /**
- * What is stored of one partition in one share group. Immutable.
+ * The persisted state of one share partition. Immutable.
  *
- * @param stateEpoch raised whenever somebody sets the position by hand: whoever writes with an older one is fenced
- * @param leaderEpoch of the partition's leader that wrote last; -1 before the first
- * @param startOffset first offset that is not settled; {@link #UNSET} until the first leader has found it by the group's policy
- * @param settledCount settled records behind it
- * @param runs what is known of the records from there on, in order; not in answers to those who write
+ * @param stateEpoch bumped whenever an administrator sets the offset; writes with an older epoch are fenced
+ * @param leaderEpoch the epoch of the last partition leader that wrote; -1 before the first
+ * @param startOffset the first offset that is not completed; {@link #UNSET} until the first leader resolves it by the
+ *     group's reset policy
+ * @param settledCount the number of completed records after the start offset
+ * @param runs the record states from the start offset on, in order; omitted from write responses
  */
 public record ShareState(int stateEpoch, int leaderEpoch, long startOffset, long settledCount, List<StoredRun> runs) {
-    /** Stands for a position that nobody has found yet. */
+    /** A start offset that has not been resolved yet. */
     public static final long UNSET = -1;
 
-    /** Stands for a number of settled records that the writer, an older Kafka, did not say. */
+    /** The completed count in records from an older Kafka, which does not write it. */
     public static final long UNKNOWN_COUNT = -1;
 
     public ShareState {

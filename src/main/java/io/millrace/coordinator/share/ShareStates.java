@@ -18,14 +18,14 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * What share groups have settled, for one partition of {@code __share_group_state}. Owned by the worker of that shard; takes {@link
- * ShareCommand}s of the leaders of the data, and fences those that are not leaders any more.
+ * The share coordinator for one partition of {@code __share_group_state}. Persists the delivery state of share groups,
+ * handles {@link ShareCommand}s from partition leaders, and fences stale leaders. Owned by the shard's worker.
  */
 public final class ShareStates implements Coordinator<ShareEvent> {
     /** The part of {@code heap.shares.max.bytes} that is reserved for the sessions and records of existing share partitions. */
     public static final int RESERVED_PERCENT = 50;
 
-    /** A share partition without its group ID and its runs. */
+    /** The size of a share partition without its group ID and runs. */
     private static final int SHARE_BYTES = 240;
 
     private static final int RUN_BYTES = 120;
@@ -36,9 +36,9 @@ public final class ShareStates implements Coordinator<ShareEvent> {
     private final Map<ShareKey, StoredShare> shares = new LinkedHashMap<>();
 
     /**
-     * A machine that knows nothing.
+     * Creates an empty state machine.
      *
-     * @param updatesPerSnapshot records with changes only between two with the whole state of a partition
+     * @param updatesPerSnapshot the number of update records between two snapshots of a partition
      */
     public ShareStates(int updatesPerSnapshot, CoordinatorHeap nodeHeap) {
         this.heap = nodeHeap.open();
@@ -48,12 +48,12 @@ public final class ShareStates implements Coordinator<ShareEvent> {
     @Override
     public <R> Decision<ShareEvent> decide(Command<R> command, ReplyToken<R> replyTo, long nowMs) {
         if (command instanceof Checkpoint checkpoint) {
-            @SuppressWarnings("unchecked") // Its reply.
+            @SuppressWarnings("unchecked") // A Checkpoint always has this reply type.
             ReplyToken<Checkpoint.Reply> to = (ReplyToken<Checkpoint.Reply>) replyTo;
             return write(checkpoint, to, nowMs);
         }
         Invariants.check(command instanceof ShareCommand, "not a share group command: %s", command);
-        @SuppressWarnings("unchecked") // Every such command has this reply.
+        @SuppressWarnings("unchecked") // Every ShareCommand has this reply type.
         ReplyToken<ShareState> to = (ReplyToken<ShareState>) replyTo;
         Turn<ShareEvent> turn = new Turn<>(nowMs, this::apply);
         if (command instanceof ShareCommand.Initialize initialize) {
@@ -75,7 +75,7 @@ public final class ShareStates implements Coordinator<ShareEvent> {
             return;
         }
         if (known.isPresent() && command.startOffset() == ShareState.UNSET) {
-            turn.answer(to, known.get().state().withoutRuns()); // Said twice; what was settled since stays.
+            turn.answer(to, known.get().state().withoutRuns()); // A duplicate request; keep the progress made since.
             return;
         }
         if (known.isEmpty() && !heap.admits(CoordinatorHeap.Growth.NEW, heapBytes(command.key(), 0))) {
@@ -145,7 +145,7 @@ public final class ShareStates implements Coordinator<ShareEvent> {
         return turn.decision();
     }
 
-    /** Writes all that is known of a partition, so that nobody needs the records before. */
+    /** Writes the full state of a partition, so that its earlier records are no longer needed. */
     private void snapshot(ShareKey key, Turn<ShareEvent> turn) {
         find(key)
                 .ifPresent(share -> turn.emit(new ShareEvent.Snapshot(
@@ -159,7 +159,7 @@ public final class ShareStates implements Coordinator<ShareEvent> {
         turn.answer(to, new ShareState(0, ShareCommand.ANY_EPOCH, ShareState.UNSET, 0, List.of()));
     }
 
-    /** The state, if the sender may have or change it; else it is told why not. */
+    /** Returns the state if the sender may read or change it. Otherwise fails the command. */
     private Optional<StoredShare> admit(
             ShareKey key, int leaderEpoch, int stateEpoch, ReplyToken<ShareState> to, Turn<ShareEvent> turn) {
         Optional<StoredShare> share = find(key);
@@ -204,7 +204,7 @@ public final class ShareStates implements Coordinator<ShareEvent> {
         if (event instanceof ShareEvent.Snapshot snapshot) {
             shares.put(snapshot.key(), new StoredShare(snapshot));
         } else if (event instanceof ShareEvent.Update update) {
-            // Without a snapshot before it, it is what is left of a log of which the beginning was deleted.
+            // An update without a preceding snapshot is a leftover from a log whose beginning was deleted.
             find(update.key()).ifPresent(share -> share.update(update));
         } else {
             shares.remove(event.key());

@@ -1,11 +1,11 @@
 package io.millrace.coordinator.share;
 
 /**
- * Records in the same state, as they are stored. Immutable.
+ * A persisted range of records in the same state. Immutable.
  *
- * @param first first offset
- * @param last last offset, inclusive
- * @param state never ACQUIRED: who has a record is forgotten with the leader
- * @param deliveries how often the records were delivered
+ * @param first the first offset
+ * @param last the last offset, inclusive
+ * @param state never ACQUIRED, because acquisitions do not survive a leader change
+ * @param deliveries the delivery count
  */
 public record StoredRun(long first, long last, RecordState state, int deliveries) {}

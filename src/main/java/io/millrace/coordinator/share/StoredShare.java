@@ -2,7 +2,7 @@ package io.millrace.coordinator.share;
 
 import java.util.List;
 
-/** The state of one partition in one share group as its records say it. Owned by {@link ShareStates}. */
+/** The state of one share partition as built from its snapshot and update records. Owned by {@link ShareStates}. */
 final class StoredShare {
     private final OffsetRuns<Settled> runs = new OffsetRuns<>();
     private int snapshotNumber;
@@ -14,7 +14,7 @@ final class StoredShare {
     private long createdMs;
     private long checkpoint = -1;
 
-    /** What is known of a record. */
+    /** The persisted state of a record. */
     private record Settled(RecordState state, int deliveries) {}
 
     StoredShare(ShareEvent.Snapshot snapshot) {
@@ -28,7 +28,7 @@ final class StoredShare {
         state.runs().forEach(this::put);
     }
 
-    /** Takes a change in; records of Kafka may leave out what stays. */
+    /** Applies an update. Records written by Kafka may omit unchanged fields. */
     void update(ShareEvent.Update update) {
         updatesSinceSnapshot++;
         leaderEpoch = Math.max(leaderEpoch, update.leaderEpoch());
@@ -64,7 +64,7 @@ final class StoredShare {
         return updatesSinceSnapshot;
     }
 
-    /** The round of checkpoints in which this was written; soft, as it is unknown behind a failover. */
+    /** Returns the checkpoint round in which this was last written. Soft state, unknown after a failover. */
     long checkpoint() {
         return checkpoint;
     }

@@ -1,7 +1,7 @@
 /**
- * Share groups (KIP-932) as two pure machines: {@link io.millrace.coordinator.share.SharePartition}, who has which record of a partition,
- * and {@link io.millrace.coordinator.share.ShareStates}, what of that outlives a node. Depends only on {@code coordinator} and
- * {@code common}.
+ * Share groups (KIP-932) as two pure state machines: {@link io.millrace.coordinator.share.SharePartition} tracks which
+ * consumer has acquired each record of a partition, and {@link io.millrace.coordinator.share.ShareStates} persists the
+ * durable part of that state. Depends only on {@code coordinator} and {@code common}.
  */
 @NullMarked
 package io.millrace.coordinator.share;

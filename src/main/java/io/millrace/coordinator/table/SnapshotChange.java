@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Builds the next snapshot of a table: remove files, then add files, then add deletes. Confined to one command. */
 final class SnapshotChange {
-    /** Leaves room for the files of one commit between the orders of two commits. */
+    /** Leaves a gap between the order values of two commits for the files of one commit. */
     private static final int ORDER_BITS = 20;
 
     private final TopicId topic;
@@ -67,7 +67,7 @@ final class SnapshotChange {
             // Reasons are only ever summed, so the first file carries all of them.
             Map<String, Long> own = added.isEmpty() ? reasons : Map.of();
             added.put(file.name(), new TableFile(file, schemaId, ranges, own, sequence, 0, order, Map.of()));
-            order += 2; // The number in between is for its delete file.
+            order += 2; // The skipped order value is reserved for its delete file.
         }
         return this;
     }

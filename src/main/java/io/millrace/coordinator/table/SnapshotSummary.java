@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
-/** The figures that Iceberg wants beside a snapshot, and which records came with it. Stateless. */
+/** Builds the Iceberg summary of a snapshot, including the offset ranges that it added. Stateless. */
 final class SnapshotSummary {
     private SnapshotSummary() {}
 

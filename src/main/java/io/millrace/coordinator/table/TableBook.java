@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** What events have said of one table. Confined to its coordinator. */
+/** The mutable state of one table, built from its events. Confined to its coordinator. */
 final class TableBook {
     private static final Comparator<TableFile> BY_COMMIT = Comparator.comparingLong(TableFile::addedSequence)
             .thenComparing(file -> file.file().name());
@@ -21,7 +21,7 @@ final class TableBook {
     private final TreeMap<Long, TableSnapshot> snapshots = new TreeMap<>();
     private final Map<String, TableFile> files = new HashMap<>();
 
-    /** What was made of it last; null after a change. */
+    /** The cached table version, or null after a change. */
     private @Nullable TableVersion version;
 
     TableBook(String uuid) {

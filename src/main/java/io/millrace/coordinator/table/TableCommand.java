@@ -16,26 +16,27 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** What can be asked of the tables' coordinator. Implementations are immutable. */
+/** A request to the table coordinator. Implementations are immutable. */
 public sealed interface TableCommand<R> extends Command<R> {
-    /** All topics that have tables here. */
+    /** Lists the topics that have tables in this shard. */
     record ListTables() implements TableCommand<List<TopicTable>> {}
 
-    /** A topic by its id. */
+    /** Looks up the tables of a topic by topic ID. */
     record FindTable(TopicId topic) implements TableCommand<Optional<TopicTable>> {}
 
     /**
-     * Makes the tables of a topic, without rows; nothing where they are there.
+     * Creates the empty tables of a topic. Does nothing if they exist.
      *
-     * @param isLatest whether there is to be one row for each key
+     * @param isLatest whether the table keeps one row per key
      */
     record Begin(TopicId topic, String name, String rowsId, String rejectedId, boolean isLatest)
             implements TableCommand<Outcome<TopicTable>> {}
 
     /**
-     * Takes note where partitions begin. What the table lacks before that is lost; a partition of which it has nothing yet begins there for it.
+     * Records the start offsets of partitions. Earlier records that are not in the table count as lost. A partition
+     * that is new to the table starts at its given offset.
      *
-     * @param starts first offsets that can still be read, by partition; where a partition has ended for those of a deleted topic
+     * @param starts the first readable offset by partition; the end offsets if the topic was deleted
      */
     record Skip(TopicId topic, Map<Integer, Long> starts) implements TableCommand<Outcome<TopicTable>> {
         public Skip {
@@ -44,33 +45,36 @@ public sealed interface TableCommand<R> extends Command<R> {
     }
 
     /**
-     * Gives a table without rows the columns that it will probably have; nothing where it has got rows or other columns meanwhile.
+     * Sets the expected columns of an empty table. Does nothing if the table has since received rows or other columns.
      *
-     * @param basis id of the schema that the table had
+     * @param basis the table's schema ID when the command was prepared
      * @param schemas the registry schemas that the columns come from
      */
     record Expect(TopicId topic, int basis, TableColumns columns, Set<String> schemas)
             implements TableCommand<Outcome<TopicTable>> {}
 
     /**
-     * Adds the records of some ranges. Refused where the table has some of them, or other columns than those that were translated for.
+     * Appends the records of some offset ranges. Fails if the table already has some of them, or if its columns have
+     * changed since the translation.
      *
-     * @param basis id of the schema that the table had when the translation began
-     * @param timestampMs for the snapshot; raised if it is not after that of the previous one
+     * @param basis the table's schema ID when the translation began
+     * @param timestampMs the snapshot's timestamp; raised if it is not after the previous one
      */
     record Append(TopicId topic, int basis, List<OffsetRange> ranges, Content content, long timestampMs)
             implements TableCommand<Outcome<TopicTable>> {}
 
     /**
-     * Puts other files in place of some that hold the same records. Refused where one of these is gone.
+     * Replaces files with others that hold the same records. Fails if one of them has already been removed.
      *
-     * @param rows names of files of the table
-     * @param rejected names of files of the table with what did not fit
+     * @param rows the names of the files to replace in the main table
+     * @param rejected the names of the files to replace in the table of rejected records
      */
     record Replace(
             TopicId topic, int basis, Set<String> rows, Set<String> rejected, List<OffsetRange> ranges, Content content)
             implements TableCommand<Outcome<TopicTable>> {
-        /** Replaces files of one of the two tables by others with the same rows. The columns stay as they are. */
+        /**
+         * Creates a command that replaces files of one of the two tables with merged files. The columns do not change.
+         */
         public static Replace merging(
                 TopicTable table,
                 List<TableFile> files,
@@ -96,21 +100,21 @@ public sealed interface TableCommand<R> extends Command<R> {
     }
 
     /**
-     * Forgets what nobody needs any more.
+     * Expires snapshots and removes data that is no longer needed.
      *
-     * @param retentionMs rows go that are older, by whole files; -1 keeps them
+     * @param retentionMs the age at which rows are deleted, in whole files; -1 to keep them
      */
     record Tidy(TopicId topic, Upkeep upkeep, long retentionMs) implements TableCommand<Outcome<TopicTable>> {}
 
-    /** Forgets the tables of a topic. */
+    /** Drops the tables of a topic. */
     record Drop(TopicId topic) implements TableCommand<Outcome<TopicTable>> {}
 
     /**
-     * What came of a translation.
+     * The output of a translation.
      *
-     * @param reasons why records did not fit, each with their number
+     * @param reasons the number of rejected records by reason
      * @param schemas the registry schemas that the records were read with
-     * @param deletes for tables with one row a key; null for all others
+     * @param deletes the deletes of a table with one row per key; otherwise null
      */
     record Content(
             TableColumns columns,

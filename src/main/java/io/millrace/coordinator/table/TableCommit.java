@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** One change to a topic's tables, as events. Confined to its turn. */
+/** Emits the events of one commit to a topic's tables. Confined to one decision. */
 final class TableCommit {
     private final Turn<TableEvent> turn;
     private final TopicTable table;
@@ -30,7 +30,7 @@ final class TableCommit {
         return table;
     }
 
-    /** Adds records; says why not where the table has some of them already. */
+    /** Appends records. Returns an error if the table already has some of them. */
     Optional<String> append(Append append) {
         TableHead head = table.head();
         TreeMap<Integer, End> ends = new TreeMap<>(head.ends());
@@ -59,7 +59,7 @@ final class TableCommit {
         return Optional.empty();
     }
 
-    /** Goes on behind records that nobody can read any more. */
+    /** Skips records that are no longer readable. */
     void skip(Map<Integer, Long> starts) {
         TableHead head = table.head();
         TreeMap<Integer, End> ends = new TreeMap<>(head.ends());
@@ -78,7 +78,7 @@ final class TableCommit {
         }
     }
 
-    /** Gives a table without rows other columns. */
+    /** Changes the columns of an empty table. */
     void expect(TableCommand.Expect expect) {
         if (table.rows().snapshots().isEmpty()
                 && expect.basis() == table.rows().schemas().lastKey()) {
@@ -94,7 +94,7 @@ final class TableCommit {
         }
     }
 
-    /** Puts files in place of others; says why not where one of these is gone. */
+    /** Replaces files. Returns an error if one of them has already been removed. */
     Optional<String> replace(Replace replace) {
         if (!has(table.rows(), replace.rows()) || !has(table.rejected(), replace.rejected())) {
             return Optional.of(
@@ -115,7 +115,9 @@ final class TableCommit {
                 .containsAll(names);
     }
 
-    /** Ids of columns must not be given twice, and rows be deleted where they are now. */
+    /**
+     * Detects a concurrent commit. Column IDs must not be reused, and deletes must refer to the current row positions.
+     */
     private Optional<String> outdated(int basis, Content content) {
         if (basis != table.rows().schemas().lastKey()) {
             return Optional.of("The schema of table " + table.head().name() + " was changed by a concurrent commit.");

@@ -28,8 +28,9 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The coordinator of some topics' tables: the one place that says which files a table has and how far it has come. A writer translates first and asks
- * then; whoever was replaced meanwhile, or comes twice, is refused, and its files are nobody's. All of its state is durable.
+ * The table coordinator for a set of topics, and the single authority on each table's files and end offsets. Writers
+ * translate first and then commit. A commit from a superseded writer or a duplicate commit is rejected, and its files
+ * are orphaned. All of its state is durable.
  */
 public final class TableCoordinator implements Coordinator<TableEvent> {
     /** Tables outlive their topics, so the limits on topics do not bound them. */
@@ -45,7 +46,7 @@ public final class TableCoordinator implements Coordinator<TableEvent> {
         return turn.decision();
     }
 
-    @SuppressWarnings("unchecked") // Each command is answered with its own type, as the methods below say.
+    @SuppressWarnings("unchecked") // Each handler below returns the result type of its command.
     private <R> R answer(Turn<TableEvent> turn, Command<R> command) {
         if (command instanceof FindTable find) {
             return (R) table(find.topic());
@@ -132,7 +133,7 @@ public final class TableCoordinator implements Coordinator<TableEvent> {
         return Outcome.done(table(begin.topic()).orElseThrow());
     }
 
-    /** What is done to a table; says why not where it cannot be. */
+    /** A change to a table, which returns an error if it cannot be applied. */
     @FunctionalInterface
     private interface Change {
         Optional<String> to(TableCommit commit);

@@ -7,36 +7,36 @@ import io.millrace.table.iceberg.TableSnapshot;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A change to what is known of tables. Each stands for one thing as it is from then on, so that the log can be compacted; those of one commit are
- * appended as one batch. Tables are named by their uuid. Implementations are immutable.
+ * A change to table metadata. Each event holds the full new state of one entity, so the log can be compacted. The
+ * events of one commit are appended as one batch. Tables are identified by UUID. Implementations are immutable.
  */
 public sealed interface TableEvent {
     /**
-     * A topic has tables, or no more.
+     * Sets or deletes the table head of a topic.
      *
      * @param head null once its tables are dropped
      */
     record TopicSet(TopicId topic, @Nullable TableHead head) implements TableEvent {}
 
     /**
-     * Columns that a table has had.
+     * Sets or deletes one schema of a table.
      *
-     * @param columns null once no snapshot and no file has them
+     * @param columns null once no snapshot or file uses them
      */
     record ColumnsSet(String table, int schemaId, @Nullable TableColumns columns) implements TableEvent {}
 
     /**
-     * A snapshot of a table.
+     * Sets or deletes a snapshot of a table.
      *
-     * @param snapshot null once nobody can read it any more
+     * @param snapshot null once it is no longer readable
      */
     record SnapshotSet(
             String table, long sequence, @Nullable TableSnapshot snapshot) implements TableEvent {}
 
     /**
-     * A data file of a table.
+     * Sets or deletes a data file of a table.
      *
-     * @param file null once no snapshot has it: then the file itself may go
+     * @param file null once no snapshot contains it, at which point the file itself can be deleted
      */
     record FileSet(String table, String name, @Nullable TableFile file) implements TableEvent {}
 }

@@ -15,17 +15,17 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Events as records with JSON in keys and values. Fields of a key stand in a fixed order, because another order would be another key to compaction;
- * fields of a value that are not known are passed over, so that later versions may add some.
+ * Serializes events as records with JSON keys and values. Key fields have a fixed order, because compaction would treat
+ * another order as a different key. Unknown value fields are ignored, so later versions can add some.
  *
  * <pre>
  *  {"kind":"topic","topic"}              {@link TableHead}
  *  {"kind":"columns","table","schema"}   {@link ColumnsJson#write}
  *  {"kind":"snapshot","table","sequence"}  a snapshot
- *  {"kind":"file","table","name"}        a data file, with what is in its columns
+ *  {"kind":"file","table","name"}        a data file, with its column statistics
  * </pre>
  *
- * <p>No value means that the thing is gone. Stateless.
+ * <p>A null value is a tombstone. Stateless.
  */
 public final class TableEventCodec implements EventCodec<TableEvent> {
     private static final JsonMapper JSON = new JsonMapper();

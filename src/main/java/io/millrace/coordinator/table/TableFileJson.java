@@ -18,8 +18,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Data files as JSON, both ways. A column is an array, since there may be thousands: bytes, values, nulls, NaN, lower and upper bound in base64.
- * Stateless.
+ * Converts data file metadata to and from JSON. There may be thousands of columns, so each one's statistics are a
+ * compact array: bytes, values, nulls, NaNs, and the lower and upper bound in base64. Stateless.
  */
 final class TableFileJson {
     private TableFileJson() {}

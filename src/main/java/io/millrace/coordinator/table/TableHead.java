@@ -7,17 +7,17 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * How far a topic has become a table. Immutable.
+ * The progress of materializing a topic as a table. Immutable.
  *
- * @param name of the topic
- * @param rows uuid of the table with its records
- * @param rejected uuid of the table with those that did not fit
- * @param createdMs when the tables were made
- * @param committedMs when the table's end last moved
- * @param lostOffsets records that were deleted from the topic before they came into the table
- * @param lostMs when such records were last found missing; 0 for never
- * @param isLatest whether it has one row for each key, and not one for each record; it holds for the table's life
- * @param ends where the table ends, by partition; none for partitions of which it has nothing yet
+ * @param name the topic name
+ * @param rows the UUID of the main table
+ * @param rejected the UUID of the table of rejected records
+ * @param createdMs when the tables were created
+ * @param committedMs when the table's end offsets last advanced
+ * @param lostOffsets the number of records deleted from the topic before they reached the table
+ * @param lostMs when such a loss was last detected, or 0 if never
+ * @param isLatest whether the table has one row per key rather than one per record; fixed for the table's lifetime
+ * @param ends the table's end offset by partition; absent for partitions that it has not started
  * @param schemas see {@link SourceSchemas}
  */
 public record TableHead(
@@ -36,7 +36,7 @@ public record TableHead(
         schemas = Set.copyOf(schemas);
     }
 
-    /** The same with more source schemas. */
+    /** Returns a copy with additional source schemas. */
     TableHead using(Set<String> more) {
         return new TableHead(
                 name,
@@ -51,12 +51,12 @@ public record TableHead(
                 SourceSchemas.union(schemas, more));
     }
 
-    /** The same with another end. */
+    /** Returns a copy with new end offsets. */
     TableHead endingAt(SortedMap<Integer, End> nowEnds, long nowMs) {
         return new TableHead(name, rows, rejected, createdMs, nowMs, lostOffsets, lostMs, isLatest, nowEnds, schemas);
     }
 
-    /** The same, ending behind records that are gone. */
+    /** Returns a copy whose end offsets skip lost records. */
     TableHead losing(long offsets, SortedMap<Integer, End> nowEnds, long nowMs) {
         return new TableHead(
                 name,
@@ -72,9 +72,9 @@ public record TableHead(
     }
 
     /**
-     * The first offset that the table has not.
+     * The first offset that is not in the table.
      *
-     * @param leaderEpoch of the last record before it, and -1 where that is not known
+     * @param leaderEpoch the leader epoch of the preceding record, or -1 if unknown
      */
     public record End(long offset, int leaderEpoch) {}
 }

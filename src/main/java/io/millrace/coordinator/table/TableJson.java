@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Heads and snapshots of tables as JSON, both ways. Stateless. */
+/** Converts table heads and snapshots to and from JSON. Stateless. */
 final class TableJson {
     private TableJson() {}
 

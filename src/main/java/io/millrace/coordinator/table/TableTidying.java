@@ -11,7 +11,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Has snapshots expire, rows go by their age, and forgets files that nobody can read any more. Confined to its turn. */
+/**
+ * Table maintenance: expires snapshots, applies row retention, and drops files that are no longer readable. Confined to
+ * one decision.
+ */
 final class TableTidying {
     private static final long MICROS_PER_MS = 1_000;
     private static final int EMPTY_TABLE_SCHEMAS = 10;
@@ -35,7 +38,10 @@ final class TableTidying {
         }
     }
 
-    /** A table that forgets must not have its old rows in old snapshots for as long as few new ones come. */
+    /**
+     * With retention, the minimum snapshot count does not apply. Otherwise an idle table would keep deleted rows in old
+     * snapshots.
+     */
     private void expire(TableVersion version, Upkeep upkeep, boolean forgets) {
         List<TableSnapshot> listed = version.listed();
         int least = forgets ? 1 : upkeep.leastSnapshots();
@@ -54,7 +60,7 @@ final class TableTidying {
         String uuid = version.uuid();
         List<TableSnapshot> all = version.snapshots();
         if (all.isEmpty()) {
-            // Each newly registered schema gives an empty table other columns.
+            // Each newly registered schema changes the columns of an empty table.
             version.schemas()
                     .headMap(version.schemas().lastKey() - EMPTY_TABLE_SCHEMAS + 1)
                     .keySet()
@@ -89,7 +95,7 @@ final class TableTidying {
                 .forEach(schema -> turn.emit(new TableEvent.ColumnsSet(uuid, schema, null)));
     }
 
-    /** Rows go by whole files: those whose newest one is too old. */
+    /** Deletes the files whose newest row is past retention. */
     private void drop(TableVersion version, long beforeMicros) {
         Set<String> old = version.currentFiles().stream()
                 .filter(file -> file.file().newestMicros() < beforeMicros)

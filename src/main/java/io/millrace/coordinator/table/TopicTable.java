@@ -4,12 +4,12 @@ import io.millrace.common.TopicId;
 import io.millrace.table.iceberg.TableVersion;
 
 /**
- * A topic as two tables, at one moment. Immutable.
+ * A point-in-time view of the two tables of a topic. Immutable.
  *
- * @param rows with the records of the topic
- * @param rejected with those that did not fit, and why
+ * @param rows the main table, with the topic's records
+ * @param rejected the table of records that do not match the schema, with the reasons
  */
 public record TopicTable(TopicId topic, TableHead head, TableVersion rows, TableVersion rejected) {
-    /** What the second table is called. */
+    /** The name suffix of the table of rejected records. */
     public static final String REJECTED = "_rejected";
 }

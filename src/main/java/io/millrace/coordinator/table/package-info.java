@@ -1,7 +1,8 @@
 /**
- * The tables of topics as a replicated state machine over {@code __tables}: which records are in which data files, and what readers are told. One
- * commit of it holds both the new files and the offsets that the table then has, so each record is in the table once, whoever fails in between. Pure.
- * May use coordinator, table, table.iceberg and common.
+ * The table coordinator, a replicated state machine backed by {@code __tables}. It tracks which records are in which
+ * data files, and the metadata that readers see. Each commit holds both the new files and the resulting offsets, so
+ * every record is in the table exactly once, regardless of failures. Pure. May use coordinator, table, table.iceberg
+ * and common.
  */
 @NullMarked
 package io.millrace.coordinator.table;

@@ -4,13 +4,13 @@ import io.millrace.coordinator.ReplyToken;
 import io.millrace.coordinator.Turn;
 
 /**
- * The answer to {@link FreshProducerIdForAbort}. Immutable.
+ * Aborts a timed-out transaction with the producer ID that {@link FreshProducerIdForAbort} requested. Immutable.
  *
- * @param producer whose transaction has had its time
+ * @param producer the producer whose transaction timed out
  */
 public record AbortTimedOut(String transactionalId, ProducerIdentity producer, long freshProducerId)
         implements TransactionCommand<AbortTimedOut.Reply> {
-    /** The transaction is being aborted, if it was still the same one. */
+    /** The transaction is being aborted, if it was still the current one. */
     public record Reply() {}
 
     @Override

@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Partitions are to belong to the ongoing transaction, which the first ones begin; or it is only asked whether they do.
+ * Adds partitions to the ongoing transaction, starting it if necessary, or verifies that they are part of it.
  * Immutable.
  *
- * @param verifyOnly whether partitions that do not belong to it are refused, not added
+ * @param verifyOnly whether partitions that are not part of the transaction are rejected instead of added
  */
 public record AddPartitions(
         String transactionalId,
@@ -24,14 +24,14 @@ public record AddPartitions(
         partitions = List.copyOf(partitions);
     }
 
-    /** For each partition in order why it does not belong to the transaction; empty where it does. Immutable. */
+    /** The error for each partition in request order, or empty where it is part of the transaction. Immutable. */
     public record Reply(List<Optional<Refusal>> refusals) {
         public Reply {
             refusals = List.copyOf(refusals);
         }
     }
 
-    /** Records must not be let into a transaction that has ended elsewhere. */
+    /** Records must not be admitted to a transaction that a newer coordinator has ended. */
     @Override
     public boolean needsLatest() {
         return true;

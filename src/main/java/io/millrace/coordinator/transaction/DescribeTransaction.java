@@ -3,9 +3,9 @@ package io.millrace.coordinator.transaction;
 import io.millrace.coordinator.ReplyToken;
 import io.millrace.coordinator.Turn;
 
-/** A question how a transactional id stands. Immutable. */
+/** Describes the state of a transactional ID. Immutable. */
 public record DescribeTransaction(String transactionalId) implements TransactionCommand<DescribeTransaction.Reply> {
-    /** How it stands. Immutable. */
+    /** The current transaction metadata. Immutable. */
     public record Reply(Transaction transaction) {}
 
     @Override

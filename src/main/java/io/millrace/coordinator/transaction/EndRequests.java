@@ -6,17 +6,17 @@ import io.millrace.coordinator.Turn;
 import java.util.Optional;
 
 /**
- * Producers that want their transaction ended. A request whose answer was lost comes again: it is known by the outcome that it
- * asks for and, in version 2, by the epoch that was behind it, and is answered as before.
+ * Handles EndTxn requests. A retry after a lost response is recognized by its requested outcome and, in transaction
+ * version 2, by its epoch, and gets the same response as before.
  *
  * <pre>
- *   version 2, not ongoing      commit, again   commit, new   abort, again   abort, new
+ *   version 2, not ongoing      commit, retry   commit, new   abort, retry   abort, new
  *   Empty                       fenced          wrong state   fenced         next epoch
  *   CompleteCommit              as before       wrong state   wrong state    next epoch
  *   CompleteAbort               wrong state     wrong state   as before      next epoch
  * </pre>
  *
- * <p>Stateless but for what it is given.
+ * <p>Has no state of its own.
  */
 final class EndRequests {
     private final Transactions transactions;
@@ -44,7 +44,7 @@ final class EndRequests {
         } else if (isRepeated(command, transaction)) {
             repeat(command, transaction, replyTo, turn);
         } else {
-            waiting.park(command.transactionalId(), command, replyTo, turn); // About the transaction behind this one.
+            waiting.park(command.transactionalId(), command, replyTo, turn); // The request is for the next transaction.
         }
     }
 
@@ -61,7 +61,7 @@ final class EndRequests {
                         : TransactionRefusals.fenced(command.transactionalId(), producer));
     }
 
-    /** Whether the request may be the one that led to the transaction's present state. */
+    /** Returns whether the request may be a retry of the one that led to the current state. */
     private static boolean isRepeated(EndTransaction command, Transaction transaction) {
         TransactionState state = transaction.state();
         if (state == TransactionState.EMPTY || state == TransactionState.ONGOING) {

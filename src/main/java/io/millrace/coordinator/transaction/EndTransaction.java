@@ -5,10 +5,10 @@ import io.millrace.coordinator.Turn;
 import java.util.OptionalLong;
 
 /**
- * A producer wants its transaction committed or aborted. Immutable.
+ * Commits or aborts a producer's transaction. Immutable.
  *
- * @param clientVersion 2 when the producer gets another epoch for its next transaction
- * @param freshProducerId one that nobody has, if it was asked for before
+ * @param clientVersion 2 if the producer gets a new epoch for its next transaction
+ * @param freshProducerId an unused producer ID, if a previous attempt requested one
  */
 public record EndTransaction(
         String transactionalId,
@@ -17,16 +17,18 @@ public record EndTransaction(
         int clientVersion,
         OptionalLong freshProducerId)
         implements TransactionCommand<EndTransaction.Reply> {
-    /** What comes of it. */
+    /** The result of the command. */
     public sealed interface Reply {
-        /** The outcome is decided; the next transaction has this identity. */
+        /** The outcome is decided. The next transaction uses this producer ID and epoch. */
         record Decided(ProducerIdentity next) implements Reply {}
 
-        /** Nothing was done, because the last epoch of the producer id is used up: ask again with a fresh one. */
+        /**
+         * Nothing was done because the producer's epochs are exhausted. The caller must retry with a new producer ID.
+         */
         record FreshProducerIdWanted() implements Reply {}
     }
 
-    /** An outdated epoch would fence a producer that is the latest. */
+    /** A stale epoch would fence the current producer. */
     @Override
     public boolean needsLatest() {
         return true;

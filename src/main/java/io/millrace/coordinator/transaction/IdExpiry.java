@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Forgets transactional ids that nobody has used for {@code transactional.id.expiration.ms}. Works in slices so that a shard full
- * of old ids does not stand still. Stateless but for what it is given.
+ * Removes transactional IDs that have been unused for {@code transactional.id.expiration.ms}. Works in slices, so that
+ * a shard with many expired IDs does not stall. Has no state of its own.
  */
 final class IdExpiry {
-    /** Ids in one slice; what is left follows at once, in a turn of its own. */
+    /** The maximum number of IDs per slice. The rest follow immediately in the next iteration. */
     static final int SLICE = 1_000;
 
     private final TransactionSettings settings;

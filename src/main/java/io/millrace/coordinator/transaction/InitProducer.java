@@ -5,11 +5,11 @@ import io.millrace.coordinator.Turn;
 import java.util.Optional;
 
 /**
- * A producer begins to use a transactional id, and fences whoever used it before. Immutable.
+ * Initializes a producer for a transactional ID and fences the previous one. Immutable.
  *
- * @param expected the identity that the producer has already and wants another epoch for (KIP-360)
- * @param freshProducerId one that nobody has, used if needed
- * @param leastProducerId an id below it is replaced with the fresh one
+ * @param expected the producer's current ID and epoch, if it requests an epoch bump (KIP-360)
+ * @param freshProducerId an unused producer ID, used if needed
+ * @param leastProducerId a producer ID below this is replaced with the fresh one
  */
 public record InitProducer(
         String transactionalId,
@@ -18,16 +18,16 @@ public record InitProducer(
         long freshProducerId,
         long leastProducerId)
         implements TransactionCommand<InitProducer.Reply> {
-    /** For a cluster in which every id stays valid. */
+    /** Creates a command for a cluster in which every producer ID remains valid. */
     public InitProducer(
             String transactionalId, int timeoutMs, Optional<ProducerIdentity> expected, long freshProducerId) {
         this(transactionalId, timeoutMs, expected, freshProducerId, 0);
     }
 
-    /** The identity to use from now on. Immutable. */
+    /** The producer ID and epoch to use from now on. Immutable. */
     public record Reply(ProducerIdentity producer) {}
 
-    /** An outdated epoch would fence a producer that is the latest. */
+    /** A stale epoch would fence the current producer. */
     @Override
     public boolean needsLatest() {
         return true;

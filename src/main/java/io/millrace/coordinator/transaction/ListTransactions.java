@@ -8,17 +8,17 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A question which transactional ids this shard knows. Immutable.
+ * Lists the transactional IDs of this shard. Immutable.
  *
- * @param states only those in one of them; all when empty
- * @param producerIds only those with one of them; all when empty
- * @param longerThanMs only those whose transaction began longer ago; all when negative
- * @param ids only those whose id as a whole matches
+ * @param states the states to include; empty for all
+ * @param producerIds the producer IDs to include; empty for all
+ * @param longerThanMs includes only transactions that have run longer than this; negative for all
+ * @param ids a pattern that the whole transactional ID must match
  */
 public record ListTransactions(
         Set<TransactionState> states, Set<Long> producerIds, long longerThanMs, Optional<Pattern> ids)
         implements TransactionCommand<ListTransactions.Reply> {
-    /** One transactional id. Immutable. */
+    /** One transactional ID. Immutable. */
     public record Listed(String transactionalId, Transaction transaction) {
         public long producerId() {
             return transaction.producer().producerId();
@@ -29,7 +29,7 @@ public record ListTransactions(
         }
     }
 
-    /** All that passed the filters. Immutable. */
+    /** The transactions that match the filters. Immutable. */
     public record Reply(List<Listed> transactions) {
         public Reply {
             transactions = List.copyOf(transactions);

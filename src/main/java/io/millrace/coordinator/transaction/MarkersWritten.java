@@ -3,10 +3,10 @@ package io.millrace.coordinator.transaction;
 import io.millrace.coordinator.ReplyToken;
 import io.millrace.coordinator.Turn;
 
-/** Every partition of a prepared transaction has its marker; told by those who carried out {@link WriteMarkers}. Immutable. */
+/** Reports that {@link WriteMarkers} has written a marker to every partition of a prepared transaction. Immutable. */
 public record MarkersWritten(String transactionalId, ProducerIdentity producer)
         implements TransactionCommand<MarkersWritten.Reply> {
-    /** The transaction is complete, now or since before. */
+    /** The transaction is complete, or already was. */
     public record Reply() {}
 
     @Override

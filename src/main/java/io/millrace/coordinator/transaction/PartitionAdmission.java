@@ -12,9 +12,12 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
-/** Partitions that are to belong to a transaction. Stateless but for what it is given. */
+/** Adds partitions to transactions, or verifies them. Has no state of its own. */
 final class PartitionAdmission {
-    /** Of partitions in the record of one transaction, far below the largest batch of the internal topic. */
+    /**
+     * The maximum size of the partitions in one transaction's record, far below the internal topic's maximum batch
+     * size.
+     */
     private static final int MAX_PARTITIONS_BYTES = 500_000;
 
     private static final int PARTITION_BYTES = 4;
@@ -90,7 +93,7 @@ final class PartitionAdmission {
                 new AddPartitions.Reply(Collections.nCopies(command.partitions().size(), Optional.empty())));
     }
 
-    /** An upper bound: a topic counts once for each of its partitions. */
+    /** An upper bound: a topic name is counted once for each of its partitions. */
     private static int sizeBytes(Collection<TopicPartition> partitions) {
         int sizeBytes = 0;
         for (TopicPartition partition : partitions) {

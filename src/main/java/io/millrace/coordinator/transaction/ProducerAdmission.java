@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Producers that begin to use a transactional id. An ongoing transaction of the one before is aborted first, and the newcomer
- * waits for that. Stateless but for what it is given.
+ * Handles InitProducerId for transactional producers. An ongoing transaction of the previous producer is aborted first,
+ * and the new producer waits for that. Has no state of its own.
  */
 final class ProducerAdmission {
     private final TransactionSettings settings;
@@ -93,7 +93,7 @@ final class ProducerAdmission {
         turn.answer(replyTo, new InitProducer.Reply(producer));
     }
 
-    /** The next epoch; or the present one for somebody who missed the answer; or a fresh id where there is no epoch left. */
+    /** Returns the next epoch, the current one for a retry, or a new producer ID if the epochs are exhausted. */
     private static ProducerIdentity identityFor(InitProducer command, ProducerIdentity before) {
         boolean sentAgain =
                 command.expected().isPresent() && !command.expected().get().equals(before);

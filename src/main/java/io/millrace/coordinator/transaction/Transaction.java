@@ -9,15 +9,15 @@ import java.util.NavigableSet;
 import java.util.TreeSet;
 
 /**
- * What is known for good about a transactional id: the contents of its record. Immutable; each change makes another one.
+ * The durable state of a transactional ID, as stored in its record. Immutable; each transition returns a new instance.
  *
- * @param producer whose requests count; in PREPARE_* of version 2 already with the epoch behind the transaction's
- * @param previousProducerId the producer id before the last change, which is mostly the same one
- * @param nextProducerId with which the producer goes on when this transaction has used up the last epoch, otherwise -1
- * @param timeoutMs after which an ongoing transaction is aborted
- * @param partitions those that still need an outcome; none unless ongoing or prepared
+ * @param producer the current producer; in the PREPARE_* states of version 2, already with the bumped epoch
+ * @param previousProducerId the producer ID before the last change, usually the same one
+ * @param nextProducerId the ID that the producer continues with if this transaction exhausted its epochs, otherwise -1
+ * @param timeoutMs the time after which an ongoing transaction is aborted
+ * @param partitions the partitions that still need a marker; empty unless ongoing or prepared
  * @param startedMs when the first partition was added, or -1
- * @param clientVersion transaction version by which its last request spoke: 2 for one epoch for each transaction, otherwise 0
+ * @param clientVersion the transaction version of the last request: 2 for an epoch per transaction, otherwise 0
  */
 public record Transaction(
         ProducerIdentity producer,
@@ -29,7 +29,7 @@ public record Transaction(
         long startedMs,
         long updatedMs,
         int clientVersion) {
-    /** Version in which each transaction has an epoch of its own (KIP-890). */
+    /** The transaction version in which each transaction has its own epoch (KIP-890). */
     public static final int EPOCH_FOR_EACH = 2;
 
     static final Comparator<TopicPartition> ORDER =
@@ -49,7 +49,7 @@ public record Transaction(
         return sorted;
     }
 
-    /** A transactional id with its first producer. */
+    /** Returns the initial state for the first producer of a transactional ID. */
     static Transaction first(ProducerIdentity producer, int timeoutMs, long nowMs) {
         return new Transaction(
                 producer,
@@ -67,7 +67,7 @@ public record Transaction(
         return Collections.emptyNavigableSet();
     }
 
-    /** Another producer, or another life of the same one; nothing is open. */
+    /** Returns the state for a new producer or a new epoch, with no open transaction. */
     Transaction taken(ProducerIdentity by, int newTimeoutMs, long nowMs) {
         Invariants.check(state.isAtRest(), "cannot reinitialize the producer in state %s", state);
         return new Transaction(
@@ -82,7 +82,7 @@ public record Transaction(
                 clientVersion);
     }
 
-    /** More partitions, the first of which begin the transaction. */
+    /** Adds partitions. The first ones start the transaction. */
     Transaction with(Collection<TopicPartition> added, int version, long nowMs) {
         Invariants.check(!state.isPrepared(), "cannot add partitions in state %s", state);
         NavigableSet<TopicPartition> all = sorted(partitions);
@@ -99,15 +99,15 @@ public record Transaction(
                 version);
     }
 
-    /** The outcome is decided, by a producer that keeps its epoch (version 1). */
+    /** Prepares the commit or abort, keeping the producer epoch (version 1). */
     Transaction prepared(TransactionState outcome, long nowMs) {
         return prepared(outcome, producer, ProducerIdentity.NO_ID, 0, nowMs);
     }
 
     /**
-     * The outcome is decided, and the epoch of the transaction is over (version 2, and all that this side aborts).
+     * Prepares the commit or abort and bumps the epoch (version 2, and every coordinator-initiated abort).
      *
-     * @param freshProducerId with which to go on, or -1 if there are epochs left
+     * @param freshProducerId the producer ID to continue with, or -1 if the epochs are not exhausted
      */
     Transaction preparedWithNextEpoch(TransactionState outcome, long freshProducerId, long nowMs) {
         return prepared(outcome, producer.next(), freshProducerId, EPOCH_FOR_EACH, nowMs);
@@ -129,7 +129,7 @@ public record Transaction(
                 version);
     }
 
-    /** Every partition has its marker. */
+    /** Completes the transaction after all markers are written. */
     Transaction completed(long nowMs) {
         Invariants.check(state.isPrepared(), "cannot complete a transaction in state %s", state);
         return new Transaction(
@@ -146,7 +146,7 @@ public record Transaction(
                 clientVersion);
     }
 
-    /** With which identity the producer goes on when the outcome, once prepared, is written. */
+    /** Returns the producer ID and epoch to use once the prepared transaction completes. */
     ProducerIdentity afterwards() {
         return nextProducerId == ProducerIdentity.NO_ID ? producer : ProducerIdentity.first(nextProducerId);
     }

@@ -5,9 +5,9 @@ import io.millrace.coordinator.ReplyToken;
 import io.millrace.coordinator.Turn;
 
 /**
- * Something that is wanted of the transaction coordinator. Immutable.
+ * A request to the transaction coordinator. Immutable.
  *
- * @param <R> what the answer holds when the wish is granted
+ * @param <R> the result type of a successful command
  */
 public sealed interface TransactionCommand<R> extends Command<R>
         permits InitProducer,
@@ -17,6 +17,6 @@ public sealed interface TransactionCommand<R> extends Command<R>
                 MarkersWritten,
                 DescribeTransaction,
                 ListTransactions {
-    /** Hands this command to the method that decides it. */
+    /** Dispatches this command to its handler method. */
     void decideOn(TransactionDecisions decisions, ReplyToken<R> replyTo, Turn<TransactionEvent> turn);
 }

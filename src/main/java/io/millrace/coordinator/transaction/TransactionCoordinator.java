@@ -11,8 +11,8 @@ import io.millrace.coordinator.TimerKey;
 import io.millrace.coordinator.Turn;
 
 /**
- * The transactional ids of one partition of {@code __transaction_state}. Owned by the worker of that shard; takes {@link
- * TransactionCommand}s.
+ * The transaction coordinator for one partition of {@code __transaction_state}. Handles {@link TransactionCommand}s.
+ * Owned by the shard's worker.
  */
 public final class TransactionCoordinator implements Coordinator<TransactionEvent> {
     /** The part of {@code heap.transactions.max.bytes} that is reserved for the transactions of existing IDs. */
@@ -61,7 +61,7 @@ public final class TransactionCoordinator implements Coordinator<TransactionEven
         return turn.decision();
     }
 
-    /** The durable state, for comparing two machines. */
+    /** Returns the durable state, for comparing two state machines. */
     Transactions transactions() {
         return transactions;
     }

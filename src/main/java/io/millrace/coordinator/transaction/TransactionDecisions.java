@@ -3,7 +3,7 @@ package io.millrace.coordinator.transaction;
 import io.millrace.coordinator.ReplyToken;
 import io.millrace.coordinator.Turn;
 
-/** One method for each {@link TransactionCommand}. */
+/** A visitor with one handler method for each {@link TransactionCommand}. */
 interface TransactionDecisions {
     void init(InitProducer command, ReplyToken<InitProducer.Reply> replyTo, Turn<TransactionEvent> turn);
 

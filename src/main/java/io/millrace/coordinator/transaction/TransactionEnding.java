@@ -3,10 +3,7 @@ package io.millrace.coordinator.transaction;
 import io.millrace.coordinator.Turn;
 import java.util.OptionalLong;
 
-/**
- * The last steps of a transaction, whoever wants its end: the outcome is decided, carried out, complete. Stateless but for what
- * it is given.
- */
+/** The final steps of every transaction, however it ends: prepare, write markers, complete. Has no state of its own. */
 final class TransactionEnding {
     private final Transactions transactions;
     private final Waiting waiting;
@@ -17,20 +14,20 @@ final class TransactionEnding {
     }
 
     /**
-     * Decides an outcome after which the producer goes on with the same epoch (version 1).
+     * Prepares the commit or abort, keeping the producer epoch (version 1).
      *
-     * @return the identity with which it goes on
+     * @return the producer ID and epoch for the next transaction
      */
     ProducerIdentity decide(String id, Transaction transaction, TransactionState outcome, Turn<TransactionEvent> turn) {
         return decided(id, transaction.prepared(outcome, turn.nowMs()), turn);
     }
 
     /**
-     * Decides an outcome after which the producer goes on with the next epoch, or with a fresh id where there is none left
-     * (version 2). Whoever does not hear of it is fenced.
+     * Prepares the commit or abort and bumps the epoch, or switches to a new producer ID if the epochs are exhausted
+     * (version 2). A producer that does not learn the new epoch is fenced.
      *
-     * @param freshProducerId must be there when the producer's epochs are exhausted
-     * @return the identity with which it goes on
+     * @param freshProducerId required if the producer's epochs are exhausted
+     * @return the producer ID and epoch for the next transaction
      */
     ProducerIdentity decideWithNextEpoch(
             String id,
@@ -50,7 +47,7 @@ final class TransactionEnding {
         return prepared.afterwards();
     }
 
-    /** Carries a decided outcome out, for the first time or again after a failover. */
+    /** Requests the markers of a prepared transaction, for the first time or again after a failover. */
     void carryOut(String id, Transaction prepared, Turn<TransactionEvent> turn) {
         if (prepared.partitions().isEmpty()) {
             complete(id, prepared, turn);
@@ -59,7 +56,7 @@ final class TransactionEnding {
         }
     }
 
-    /** Every partition has its marker: those who waited for that go on. */
+    /** Completes a transaction whose markers are all written, and releases the commands that waited for it. */
     void complete(String id, Transaction prepared, Turn<TransactionEvent> turn) {
         turn.emit(new TransactionEvent.Stored(id, prepared.completed(turn.nowMs())));
         waiting.release(id, turn);

@@ -1,13 +1,16 @@
 package io.millrace.coordinator.transaction;
 
-/** A change of the durable state of a transactional id; each is one record of {@code __transaction_state}. Immutable. */
+/**
+ * A change to the durable state of a transactional ID. Each event is one record of {@code __transaction_state}.
+ * Immutable.
+ */
 public sealed interface TransactionEvent {
-    /** The id it happened to. */
+    /** Returns the affected transactional ID. */
     String transactionalId();
 
-    /** The id stands differently now. */
+    /** The state of the transactional ID was updated. */
     record Stored(String transactionalId, Transaction transaction) implements TransactionEvent {}
 
-    /** Nobody has used the id for long. */
+    /** The transactional ID has expired. */
     record Forgotten(String transactionalId) implements TransactionEvent {}
 }

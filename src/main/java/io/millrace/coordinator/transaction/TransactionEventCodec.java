@@ -16,7 +16,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Events as Kafka's records of {@code __transaction_state}. Stateless.
+ * Serializes events in Kafka's {@code __transaction_state} record format. The number after a field is its size in
+ * bytes. Stateless.
  *
  * <pre>
  *   key:   kind 2 (0), transactional id

@@ -3,7 +3,7 @@ package io.millrace.coordinator.transaction;
 import io.millrace.common.Refusal;
 import io.millrace.common.Refusal.Reason;
 
-/** What the coordinator says when it says no, with Kafka's reasons. Stateless. */
+/** The errors of the transaction coordinator, with Kafka's error codes. Stateless. */
 final class TransactionRefusals {
     private TransactionRefusals() {}
 

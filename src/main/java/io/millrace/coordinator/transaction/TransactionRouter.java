@@ -5,7 +5,7 @@ import io.millrace.coordinator.ReplyToken;
 import io.millrace.coordinator.Turn;
 import java.util.List;
 
-/** Leads each command and timer to the class that decides it. Owned by the shard's worker. */
+/** Dispatches each command and timer to its handler. Owned by the shard's worker. */
 final class TransactionRouter implements TransactionDecisions {
     private final Transactions transactions;
     private final Waiting waiting;
@@ -43,7 +43,7 @@ final class TransactionRouter implements TransactionDecisions {
         waiting.decideReleased(this, turn);
     }
 
-    /** Takes up what the log says is under way. */
+    /** Resumes the transactions that the log shows to be in progress. */
     void loaded(Turn<TransactionEvent> turn) {
         for (String id : List.copyOf(transactions.all().keySet())) {
             Transaction transaction = transactions.find(id).orElseThrow();

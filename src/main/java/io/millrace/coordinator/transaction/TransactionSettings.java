@@ -1,11 +1,11 @@
 package io.millrace.coordinator.transaction;
 
 /**
- * Bounds of transactions. Immutable.
+ * The limits and timeouts of the transaction coordinator. Immutable.
  *
- * @param maxTimeoutMs longest timeout that a producer may ask for
- * @param idExpirationMs after which an unused transactional id is forgotten
- * @param expiryCheckIntervalMs how often such ids are looked for
- * @param patienceMs how long a request may wait here for the outcome of the transaction before to be written
+ * @param maxTimeoutMs the longest transaction timeout that a producer may request
+ * @param idExpirationMs the time after which an unused transactional ID expires
+ * @param expiryCheckIntervalMs the interval between checks for expired IDs
+ * @param patienceMs how long a request may wait for the previous transaction to complete
  */
 public record TransactionSettings(int maxTimeoutMs, long idExpirationMs, long expiryCheckIntervalMs, long patienceMs) {}

@@ -2,23 +2,23 @@ package io.millrace.coordinator.transaction;
 
 import java.util.Optional;
 
-/** Where a transactional id stands. Immutable. */
+/** The state of a transactional ID. */
 public enum TransactionState {
-    /** Its producer has an epoch, and no transaction yet. */
+    /** The producer has an epoch but no transaction yet. */
     EMPTY(0, "Empty"),
-    /** Partitions were added and may hold records without an outcome. */
+    /** Partitions were added and may hold uncommitted records. */
     ONGOING(1, "Ongoing"),
-    /** It will be committed, whatever happens; markers are on their way. */
+    /** The commit is irrevocable, and markers are being written. */
     PREPARE_COMMIT(2, "PrepareCommit"),
-    /** It will be aborted, whatever happens; markers are on their way. */
+    /** The abort is irrevocable, and markers are being written. */
     PREPARE_ABORT(3, "PrepareAbort"),
-    /** Every partition knows of the commit. */
+    /** Every partition has the commit marker. */
     COMPLETE_COMMIT(4, "CompleteCommit"),
-    /** Every partition knows of the abort. */
+    /** Every partition has the abort marker. */
     COMPLETE_ABORT(5, "CompleteAbort"),
-    /** Kafka's word for an id that is being forgotten; never stored. */
+    /** Kafka's state for an ID that is being expired. Never stored. */
     DEAD(6, "Dead"),
-    /** Kafka's word for an abort that a new producer makes; never stored. */
+    /** Kafka's state for an abort that a new producer triggers. Never stored. */
     PREPARE_EPOCH_FENCE(7, "PrepareEpochFence");
 
     private final int code;
@@ -29,17 +29,17 @@ public enum TransactionState {
         this.title = title;
     }
 
-    /** The name by which clients know it. */
+    /** Returns the name that clients use. */
     public String title() {
         return title;
     }
 
-    /** Its number in Kafka's records. */
+    /** Returns the code in Kafka's records. */
     int code() {
         return code;
     }
 
-    /** The state that has this number in a record, and may stand there. */
+    /** Returns the state with this code, if it is valid in a record. */
     static Optional<TransactionState> ofStored(int code) {
         for (TransactionState state : values()) {
             if (state.code == code && state != DEAD && state != PREPARE_EPOCH_FENCE) {
@@ -49,7 +49,7 @@ public enum TransactionState {
         return Optional.empty();
     }
 
-    /** The state that clients know by this name. */
+    /** Returns the state with this client-facing name. */
     public static Optional<TransactionState> ofTitle(String title) {
         for (TransactionState state : values()) {
             if (state.title.equals(title)) {
@@ -59,12 +59,12 @@ public enum TransactionState {
         return Optional.empty();
     }
 
-    /** Whether the outcome is decided and on its way. */
+    /** Returns whether the outcome is decided and markers are being written. */
     boolean isPrepared() {
         return this == PREPARE_COMMIT || this == PREPARE_ABORT;
     }
 
-    /** Whether nothing is open: a new transaction or a new producer may begin. */
+    /** Returns whether no transaction is open, so that a new transaction or producer can start. */
     boolean isAtRest() {
         return this == EMPTY || this == COMPLETE_COMMIT || this == COMPLETE_ABORT;
     }

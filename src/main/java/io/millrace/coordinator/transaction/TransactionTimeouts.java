@@ -6,7 +6,7 @@ import java.util.OptionalLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Aborts transactions whose producers take longer than they asked for. Stateless but for what it is given. */
+/** Aborts transactions that exceed their timeout. Has no state of its own. */
 final class TransactionTimeouts {
     private static final Logger LOGGER = LoggerFactory.getLogger(TransactionTimeouts.class);
 
@@ -18,7 +18,7 @@ final class TransactionTimeouts {
         this.ending = ending;
     }
 
-    /** Arms the timer of a transaction that was found in the log; a clock that went back does not make it longer. */
+    /** Schedules the timeout of a loaded transaction. A clock that went backward does not extend it. */
     void resume(String id, Transaction ongoing, Turn<TransactionEvent> turn) {
         long ageMs = Math.max(0, turn.nowMs() - ongoing.startedMs());
         turn.schedule(new TransactionTimer.Timeout(id), Math.max(0, ongoing.timeoutMs() - ageMs));

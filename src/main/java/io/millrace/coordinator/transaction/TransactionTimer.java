@@ -2,14 +2,14 @@ package io.millrace.coordinator.transaction;
 
 import io.millrace.coordinator.TimerKey;
 
-/** What a transaction coordinator waits for. */
+/** The timers of a transaction coordinator. */
 sealed interface TransactionTimer extends TimerKey {
-    /** An ongoing transaction has had its time. */
+    /** The timeout of an ongoing transaction. */
     record Timeout(String transactionalId) implements TransactionTimer {}
 
-    /** Those who wait for the outcome of the transaction before have waited long enough. */
+    /** The timeout of commands that wait for the previous transaction to complete. */
     record Patience(String transactionalId) implements TransactionTimer {}
 
-    /** Time to look for ids that nobody uses any more. */
+    /** The periodic check for expired transactional IDs. */
     record Expiry() implements TransactionTimer {}
 }

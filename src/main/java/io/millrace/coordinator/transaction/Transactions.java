@@ -9,16 +9,16 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * All transactional ids of one shard. Owned by the shard's worker.
+ * All transactional IDs of one shard. Owned by the shard's worker.
  *
- * <p>The transactions are durable: only {@link #apply} changes them. Which identity a producer had before its present one is
- * soft, because Kafka's records have no place for it: a request that is sent again over a failover is taken for a zombie's.
+ * <p>The transactions are durable and change only through {@link #apply}. A producer's previous ID and epoch are soft
+ * state, because Kafka's records have no field for them, so a retry across a failover is fenced as a zombie.
  */
 final class Transactions {
-    /** An ID without its string, with the identity that its producer had before. */
+    /** The size of an ID without its string, including its producer's previous ID and epoch. */
     private static final int ID_BYTES = 240;
 
-    /** The set of partitions and the timer of an open transaction. */
+    /** The size of the partition set and the timer of an open transaction. */
     private static final int OPEN_BYTES = 250;
 
     private static final int PARTITION_BYTES = 64;
@@ -59,17 +59,20 @@ final class Transactions {
         return Optional.ofNullable(byId.get(transactionalId));
     }
 
-    /** All of them, least recently changed first; a view. */
+    /** Returns a view of all transactions, least recently changed first. */
     Map<String, Transaction> all() {
         return Collections.unmodifiableMap(byId);
     }
 
-    /** Notes that whoever comes with {@code before} has only missed the answer that told it its present identity. */
+    /**
+     * Records that a request with {@code before} is a retry from a producer that missed the response with its current
+     * epoch.
+     */
     void supersede(String transactionalId, ProducerIdentity before) {
         superseded.put(transactionalId, before);
     }
 
-    /** Notes that whoever had the id before is a zombie now. */
+    /** Records that the previous producer of the ID is now a zombie. */
     void fence(String transactionalId) {
         superseded.remove(transactionalId);
     }

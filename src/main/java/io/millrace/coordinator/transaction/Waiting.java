@@ -10,10 +10,12 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Commands that came while the outcome of the transaction before was being written. They are decided anew when it is, which
- * saves clients from asking again and again; when that takes too long they are told to. Soft state, owned by the shard's worker.
- * Invariants: at most {@link
- * #MAX_WAITING} for each transactional id; nothing stays released over the end of a turn.
+ * Commands that arrived while the previous transaction was completing. They are processed again once it completes,
+ * which saves clients from retrying; if that takes too long, they fail with a retriable error. Soft state, owned by the
+ * shard's worker.
+ *
+ * <p>Invariants: at most {@link #MAX_WAITING} commands wait per transactional ID, and released commands are processed
+ * within the same decision.
  */
 final class Waiting {
     private static final int MAX_WAITING = 100;
@@ -45,7 +47,7 @@ final class Waiting {
         parked.add(new Parked<>(command, replyTo));
     }
 
-    /** The outcome is written: what waited for it is decided by {@link #decideReleased}. */
+    /** Releases the commands that waited for a transaction to complete, for {@link #decideReleased} to process. */
     void release(String transactionalId, Turn<TransactionEvent> turn) {
         Deque<Parked<?>> parked = byId.remove(transactionalId);
         if (parked != null) {
@@ -54,7 +56,7 @@ final class Waiting {
         }
     }
 
-    /** Decides in the order of arrival what was released in this turn. */
+    /** Processes the commands released in this decision, in arrival order. */
     void decideReleased(TransactionDecisions decisions, Turn<TransactionEvent> turn) {
         for (Parked<?> next = released.poll(); next != null; next = released.poll()) {
             next.decideOn(decisions, turn);

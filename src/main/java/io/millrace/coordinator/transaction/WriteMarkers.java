@@ -5,10 +5,10 @@ import io.millrace.coordinator.Effect;
 import java.util.List;
 
 /**
- * The outcome of a transaction is to be written to its partitions, until each has it or is gone; then {@link MarkersWritten} is
- * to be told. Immutable.
+ * An effect that writes a transaction's markers until every partition has one or is deleted, and then reports back with
+ * {@link MarkersWritten}. Immutable.
  *
- * @param producer the epoch is that of the markers
+ * @param producer the producer ID and epoch of the markers
  */
 public record WriteMarkers(
         String transactionalId,
@@ -17,7 +17,7 @@ public record WriteMarkers(
         int transactionVersion,
         List<TopicPartition> partitions)
         implements Effect {
-    /** What a prepared transaction asks for. */
+    /** Creates the effect for a prepared transaction. */
     static WriteMarkers of(String transactionalId, Transaction prepared) {
         return new WriteMarkers(
                 transactionalId,

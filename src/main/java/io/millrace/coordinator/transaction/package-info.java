@@ -1,17 +1,17 @@
 /**
- * Transactions as a replicated state machine over {@code __transaction_state}: who owns a transactional id, which partitions
- * its transaction touched, and what becomes of it (KIP-98, KIP-360, KIP-890). Each command is a record with the reply it leads
- * to inside; refusals are values.
+ * The transaction coordinator, a replicated state machine backed by {@code __transaction_state}. It tracks the producer
+ * of each transactional ID, the partitions of its transaction, and the outcome (KIP-98, KIP-360, KIP-890). Each command
+ * is a record with a nested reply type; errors are returned as values.
  *
  * <pre>
  *               add partitions            end, timeout, fencing          all markers are written
  *   EMPTY, COMPLETE_* ──────────► ONGOING ─────────────────────► PREPARE_* ─────────────────────► COMPLETE_*
- *          └───────────────────── abort of nothing (version 2) ──────▲
+ *          └───────────────────── empty abort (version 2) ───────────▲
  * </pre>
  *
- * <p>The outcome is decided when PREPARE_* is committed. From then on it is only carried out: by the effect {@link
- * io.millrace.coordinator.transaction.WriteMarkers}, and after a failover by another one, until COMPLETE_*. Pure; owned by the
- * worker of the shard. May depend on coordinator and common only.
+ * <p>The outcome is final once PREPARE_* is committed. The effect {@link
+ * io.millrace.coordinator.transaction.WriteMarkers} then writes the markers, and is restarted after a failover until
+ * COMPLETE_* is reached. Pure; owned by the worker of the shard. May depend on coordinator and common only.
  */
 @NullMarked
 package io.millrace.coordinator.transaction;

@@ -13,8 +13,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * How many partitions the topics of an application are to have, as Kafka Streams has always decided it, so that its topics fit whatever
- * the protocol. Every topic that others own is there. Confined to one plan.
+ * Derives the partition counts of internal topics the same way as the Kafka Streams client, so that the topics are
+ * valid under either protocol. Requires all external source topics to exist. Confined to one plan.
  */
 final class PartitionCounts {
     private final StreamsTopology topology;
@@ -29,7 +29,7 @@ final class PartitionCounts {
                 .forEach(part -> part.repartitionSources().forEach(topic -> repartitions.put(topic.name(), topic)));
     }
 
-    /** Of a topic that is there, or that was decided about. */
+    /** Returns the partition count of a topic that exists or has been resolved. */
     int of(String topic) {
         return catalog.byName(topic)
                 .map(TopicCatalog.Topic::partitionCount)
@@ -37,20 +37,21 @@ final class PartitionCounts {
                 .orElse(0);
     }
 
-    /** What a topic of the application is to have. */
+    /** Returns the required partition count of an internal topic. */
     int wanted(InternalTopic topic) {
         return topic.partitions() > 0 ? topic.partitions() : decided.getOrDefault(topic.name(), 0);
     }
 
-    /** Tasks of a part: one for each partition of its widest topic. */
+    /** Returns a subtopology's task count, which is the largest partition count of its source topics. */
     int tasksOf(Subtopology part) {
         return part.reads().stream().mapToInt(this::of).max().orElse(0);
     }
 
     /**
-     * Gives topics within the application as many partitions as the parts that write them have tasks, until none is open.
+     * Sets each repartition topic's partition count to the task count of the subtopologies that write it, until all are
+     * resolved.
      *
-     * @return a complaint where that has no end; empty when all is decided
+     * @return an error message if that does not converge, otherwise empty
      */
     Optional<String> decideRepartitions() {
         repartitions.values().stream()
@@ -87,7 +88,7 @@ final class PartitionCounts {
         return widest == 0 ? OptionalInt.empty() : OptionalInt.of(widest);
     }
 
-    /** Makes what is read together as wide; returns a complaint where that cannot be. */
+    /** Gives co-partitioned topics the same partition count. Returns an error message if that is impossible. */
     Optional<String> copartition() {
         for (Subtopology part : topology.subtopologies()) {
             for (Copartitioned places : part.copartitioned()) {
@@ -133,7 +134,7 @@ final class PartitionCounts {
         return Optional.empty();
     }
 
-    /** Tests and scripts of Kafka look for these words where only a topic of the application does not fit. */
+    /** Kafka's tests and scripts match on this wording when only an internal topic has the wrong partition count. */
     private static String misfit(SortedMap<String, Integer> fixed, int sources) {
         return fixed.entrySet().stream()
                 .filter(topic -> topic.getValue() != sources)
@@ -144,7 +145,7 @@ final class PartitionCounts {
                 .orElseThrow();
     }
 
-    /** State is kept in as many partitions as there are tasks. */
+    /** A changelog topic has one partition per task. */
     void decideChangelogs() {
         for (Subtopology part : topology.subtopologies()) {
             int count = tasksOf(part);

@@ -99,7 +99,7 @@ final class ReturningMembers {
                 && (!possiblyReplaced.isEmpty() || (expectsReturns && isIncomplete(group, plan)));
     }
 
-    /** A coordinator that does not know the earlier size goes by the states that the members report. */
+    /** If the earlier size is unknown, falls back to the task state that the members report. */
     private boolean isIncomplete(StreamsGroup group, TopologyPlan plan) {
         if (assignedSize > 0) {
             return group.members().size() < assignedSize;

@@ -14,7 +14,7 @@ import java.util.Collection;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Whether a request comes from a member of a streams group, in the epoch it says: the member, or why not. Stateless. */
+/** Validates the member ID and epoch of a request to a streams group, and returns the member or an error. Stateless. */
 final class StreamsAdmission {
     private StreamsAdmission() {}
 
@@ -24,7 +24,7 @@ final class StreamsAdmission {
                 .orElseGet(() -> new Outcome.Refused<>(GroupRefusals.stranger(group.groupId(), memberId)));
     }
 
-    /** For whoever says its instance id too, if it has one. */
+    /** Validates the member ID and, if present, the instance ID. */
     static Outcome<StreamsMember> known(StreamsGroup group, String memberId, Optional<String> instanceId) {
         if (instanceId.isEmpty()) {
             return known(group, memberId);
@@ -42,8 +42,8 @@ final class StreamsAdmission {
     }
 
     /**
-     * For heartbeats. A member may be one epoch behind when the answer that told it was lost; it proves that by running nothing that it
-     * should not.
+     * Validates the epoch of a heartbeat. The previous epoch is accepted, in case a response was lost, if the member
+     * runs only tasks that are assigned to it.
      */
     static Outcome<StreamsMember> inEpoch(StreamsMember member, StreamsGroupHeartbeat heartbeat) {
         int received = heartbeat.memberEpoch();
@@ -68,7 +68,7 @@ final class StreamsAdmission {
                 && commit.groupInstanceId().isEmpty();
         if ((commit.generationId() < 0 && group.members().isEmpty())
                 || (ofNobody && commit.transaction().isPresent())) {
-            return Optional.empty(); // Old versions of transactional commits know no members.
+            return Optional.empty(); // Old versions of TxnOffsetCommit carry no member ID.
         }
         Optional<StreamsMember> member = group.member(commit.memberId());
         if (member.isEmpty()) {
@@ -84,7 +84,7 @@ final class StreamsAdmission {
                 : Optional.empty();
     }
 
-    /** A commit of an epoch before counts for tasks that the member has had since then. */
+    /** A commit with an earlier epoch is valid for tasks that the member has owned since that epoch. */
     static Optional<Refusal> refusalOf(StreamsGroup group, OffsetCommit commit, OffsetCommit.Position position) {
         Optional<StreamsMember> member = group.member(commit.memberId());
         if (member.isEmpty() || commit.generationId() == member.get().progress().memberEpoch()) {
@@ -123,7 +123,7 @@ final class StreamsAdmission {
                         + member.progress().memberEpoch() + ". Retry after the next heartbeat.");
     }
 
-    /** Refuses tasks that a topology does not have. */
+    /** Rejects tasks that are not in the topology. */
     static Optional<Refusal> refusalOf(TopologyPlan plan, Optional<Tasks> owned) {
         return !plan.isReady()
                 ? Optional.empty()

@@ -10,9 +10,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** What a member hears behind its heartbeat. Confined to one turn. */
+/** Builds the response to a streams group heartbeat. Confined to one decision. */
 record StreamsAnswer(StreamsGroup group, StreamsMember member, TopologyPlan plan, StreamsRules rules, long nowMs) {
-    /** How soon somebody asks again who waits for others; a client would wait for seconds otherwise. */
+    /** The heartbeat interval of a member that is waiting for others. It would otherwise wait for seconds. */
     static final int SOON_MS = 100;
 
     StreamsGroupHeartbeat.Reply to(StreamsGroupHeartbeat heartbeat, boolean tell, TopicCatalog catalog) {

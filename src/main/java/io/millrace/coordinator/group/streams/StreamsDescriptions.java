@@ -9,7 +9,7 @@ import io.millrace.coordinator.group.task.StickyTasks;
 import java.util.List;
 import java.util.Optional;
 
-/** Streams groups as people look at them. Stateless. */
+/** Builds the descriptions of streams groups. Stateless. */
 public final class StreamsDescriptions {
     private StreamsDescriptions() {}
 

@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Where the state of each partition can be asked for, which instances of an application tell each other this way. Stateless. */
+/**
+ * Maps partitions to interactive query endpoints, so that application instances can locate each other's state.
+ * Stateless.
+ */
 final class StreamsEndpoints {
     private StreamsEndpoints() {}
 

@@ -12,7 +12,7 @@ import io.millrace.coordinator.group.shared.GroupTimer;
 import io.millrace.coordinator.group.shared.RebalanceCause;
 import java.util.Optional;
 
-/** How somebody becomes a member of a streams group, stays one, and stops being one. Stateless. */
+/** Adds, updates and removes the members of a streams group. Stateless. */
 final class StreamsEnrolment {
     private final int maxSize;
 
@@ -20,7 +20,9 @@ final class StreamsEnrolment {
         this.maxSize = maxSize;
     }
 
-    /** The member that a heartbeat comes from; empty for one that is new and may join. Changes nothing. */
+    /**
+     * Looks up the member that sent a heartbeat, without side effects. Returns empty for a new member that may join.
+     */
     Outcome<Optional<StreamsMember>> find(StreamsGroup group, StreamsGroupHeartbeat heartbeat) {
         if (heartbeat.memberEpoch() != StreamsGroupHeartbeat.JOINS) {
             Outcome<StreamsMember> known = StreamsAdmission.known(group, heartbeat.memberId(), heartbeat.instanceId());
@@ -50,7 +52,7 @@ final class StreamsEnrolment {
                                 + ". Stop that member, or wait for its session to expire.");
     }
 
-    /** Writes down what a member says, and returns why tasks have to be handed out anew; empty when they need not be. */
+    /** Persists the member's metadata. Returns the cause if tasks must be reassigned, otherwise empty. */
     Optional<RebalanceCause> enrol(
             StreamsGroup group, Optional<StreamsMember> known, StreamsGroupHeartbeat heartbeat, Turn<GroupEvent> turn) {
         String memberId = heartbeat.memberId();
@@ -77,7 +79,7 @@ final class StreamsEnrolment {
                 : Optional.empty();
     }
 
-    /** What a member said, with whatever a heartbeat says anew; one that joins says everything. */
+    /** Merges a heartbeat into the member's metadata. A join carries all fields. */
     private static StreamsMemberSpec updated(StreamsMemberSpec spec, StreamsGroupHeartbeat heartbeat) {
         boolean joins = heartbeat.memberEpoch() == StreamsGroupHeartbeat.JOINS;
         return new StreamsMemberSpec(
@@ -91,7 +93,7 @@ final class StreamsEnrolment {
                 heartbeat.tags().orElse(spec.tags()));
     }
 
-    /** Takes a member out; the others share what it had. */
+    /** Removes a member and has its tasks reassigned. */
     void remove(StreamsGroup group, String memberId, RebalanceCause cause, Turn<GroupEvent> turn) {
         boolean hasEndpoint = group.member(memberId)
                 .flatMap(member -> member.spec().endpoint())
@@ -110,13 +112,13 @@ final class StreamsEnrolment {
                 latest.configs(),
                 latest.storedDescription(),
                 latest.failedDescription()));
-        if (group.members().isEmpty()) { // Whoever comes next need not wait because of the latest target.
+        if (group.members().isEmpty()) { // The next member to join must not wait for the assignment interval.
             turn.emit(new StreamsGroupEvent.TargetEpoch(group.groupId(), group.groupEpoch(), 0));
             group.history().finish(group.groupEpoch(), 0, turn.nowMs());
         }
     }
 
-    /** Forgets a member and its timers, and nothing else. */
+    /** Removes a member and cancels its timers, without any other effect. */
     private static void drop(StreamsGroup group, String memberId, Turn<GroupEvent> turn) {
         turn.emit(new StreamsGroupEvent.MemberProgressForgotten(group.groupId(), memberId));
         turn.emit(new StreamsGroupEvent.MemberTargetForgotten(group.groupId(), memberId));

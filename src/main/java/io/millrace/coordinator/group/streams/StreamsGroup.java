@@ -23,20 +23,20 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
- * A Kafka Streams application that the coordinator hands tasks to (KIP-1071). Owned by the worker of its shard; all of it is durable and
- * changes by {@link #apply} only, except what is in {@link #moment}.
+ * A Kafka Streams application whose tasks the coordinator assigns (KIP-1071). Owned by the worker of its shard. All
+ * state except {@link #moment} is durable and changes only through {@link #apply}.
  *
- * <p>The group epoch rises when members, topics or settings change, the target epoch follows it when a target was made, and each
- * member's epoch follows that. A task is active at one member at most.
+ * <p>The group epoch is bumped when members, topics or configs change. The assignment epoch follows it once a target
+ * assignment is computed, and each member's epoch follows that. A task is active on at most one member.
  */
 public final class StreamsGroup implements Group {
-    /** As Kafka names what is not a topology. */
+    /** Kafka's topology epoch for "no topology". */
     static final int NO_TOPOLOGY = -1;
 
-    /** Members are in this epoch until there is a target: 0 would mean that they join. */
+    /** The member epoch before the first target assignment. Epoch 0 would mean a join. */
     private static final int NO_TARGET = 1;
 
-    /** The collections that a classic group does not have. */
+    /** The size of the collections that a classic group does not have. */
     private static final int EXTRA_BYTES = 600;
 
     private final String groupId;
@@ -54,7 +54,7 @@ public final class StreamsGroup implements Group {
         this.latest = new StreamsGroupEvent.GroupEpoch(groupId, 0, 0, NO_TOPOLOGY, Collections.emptySortedMap());
     }
 
-    /** Why Streams applications cannot use a group that is there. */
+    /** Returns the error for an existing group of another type. */
     public static Refusal otherType(Group group) {
         return new Refusal(Reason.GROUP_ID_NOT_FOUND, "Group " + group.groupId() + " is not a streams group.");
     }
@@ -79,7 +79,7 @@ public final class StreamsGroup implements Group {
         }
     }
 
-    /** A tombstone may be all that a compacted log has left, so it makes no member. */
+    /** Compaction may have left only the tombstone, so it must not create a member. */
     private void forget(StreamsGroupEvent event) {
         if (event instanceof StreamsGroupEvent.TopologyForgotten) {
             topology = Optional.empty();
@@ -111,7 +111,7 @@ public final class StreamsGroup implements Group {
                 .findFirst();
     }
 
-    /** Everybody; a view. */
+    /** Returns a view of all members. */
     public Collection<StreamsMember> members() {
         return members.values();
     }
@@ -120,17 +120,17 @@ public final class StreamsGroup implements Group {
         return topology;
     }
 
-    /** What is not in the log; to be changed. */
+    /** Returns the group's mutable soft state. */
     StreamsMoment moment() {
         return moment;
     }
 
-    /** Wall-clock time of a member's last sign of life; empty when there was none since the group was loaded. */
+    /** Returns the wall-clock time at which a member was last seen, or empty if not since the group was loaded. */
     public Optional<Long> lastHeardMs(String memberId) {
         return moment.lastHeardMs(memberId);
     }
 
-    /** What its latest epoch was begun with. */
+    /** Returns the event that started the current group epoch. */
     StreamsGroupEvent.GroupEpoch latest() {
         return latest;
     }
@@ -139,7 +139,7 @@ public final class StreamsGroup implements Group {
         return latest.epoch();
     }
 
-    /** The epoch of the next change; the first of a group is 2, as in Kafka. */
+    /** Returns the next group epoch. The first one is 2, as in Kafka. */
     int nextEpoch() {
         return Math.max(1, latest.epoch()) + 1;
     }
@@ -148,12 +148,12 @@ public final class StreamsGroup implements Group {
         return targetEpoch;
     }
 
-    /** Whether nothing of it is in the log. */
+    /** Returns whether the group has no records in the log yet. */
     public boolean isUnwritten() {
         return latest.epoch() == 0 && members.isEmpty() && topology.isEmpty();
     }
 
-    /** Whether there was no target yet. */
+    /** Returns whether the group has never had a target assignment. */
     boolean isNew() {
         return targetEpoch == NO_TARGET;
     }
@@ -163,12 +163,12 @@ public final class StreamsGroup implements Group {
         return latest.readyTopologyEpoch() != NO_TOPOLOGY;
     }
 
-    /** Whether something has changed since the latest target. */
+    /** Returns whether the target assignment is outdated. */
     boolean wantsTarget() {
         return latest.epoch() > targetEpoch;
     }
 
-    /** Whether the latest target is as old as one is to become. */
+    /** Returns whether the assignment interval has elapsed. */
     boolean mayHaveTarget(long nowMs, int intervalMs) {
         return nowMs < targetMadeMs || nowMs - targetMadeMs >= intervalMs;
     }
@@ -277,7 +277,7 @@ public final class StreamsGroup implements Group {
                 + history.heapBytes();
     }
 
-    /** The bytes by which the topology and the task offsets of a heartbeat make the group grow. */
+    /** Returns the bytes by which a heartbeat's topology and task offsets would grow the group. */
     public long growthBy(StreamsGroupHeartbeat heartbeat) {
         String memberId = heartbeat.memberId();
         int tasks = heartbeat

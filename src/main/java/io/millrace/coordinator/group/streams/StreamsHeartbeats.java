@@ -22,8 +22,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The one request of the streams protocol (KIP-1071): who the member is, whether its topology fits the topics, whether the group needs a
- * new target, and how far the member may go towards it. Stateless; changes the groups of its worker.
+ * Handles StreamsGroupHeartbeat (KIP-1071): identifies the member, validates its topology against the topics, updates
+ * the target assignment if needed, and reconciles the member with it. Stateless; mutates the groups of its worker.
  */
 public final class StreamsHeartbeats {
     private final StreamsSettings settings;
@@ -51,7 +51,7 @@ public final class StreamsHeartbeats {
                 replyTo, enrolment.find(group, heartbeat).flatMap(known -> proceed(group, known, heartbeat, turn)));
     }
 
-    /** Everything that may be refused comes before anything is written. */
+    /** All validation happens before any event is emitted. */
     private Outcome<StreamsGroupHeartbeat.Reply> proceed(
             StreamsGroup group, Optional<StreamsMember> known, StreamsGroupHeartbeat heartbeat, Turn<GroupEvent> turn) {
         return topologyOf(group, heartbeat).flatMap(topology -> {
@@ -70,7 +70,7 @@ public final class StreamsHeartbeats {
         });
     }
 
-    /** A topology belongs to the group; while nobody is in it, a new one may take its place. */
+    /** The topology belongs to the group and can be replaced only while the group is empty. */
     private static Outcome<StreamsTopology> topologyOf(StreamsGroup group, StreamsGroupHeartbeat heartbeat) {
         Optional<StreamsTopology> said = heartbeat.topology();
         Optional<StreamsTopology> stored = group.topology();
@@ -146,7 +146,9 @@ public final class StreamsHeartbeats {
                 .to(heartbeat, changed || mayNotKnow(known, member, heartbeat), catalog);
     }
 
-    /** Whether an answer was lost: then a member comes in its epoch before, or says that it runs something else. */
+    /**
+     * Returns whether a response may have been lost: the member sends its previous epoch or reports different tasks.
+     */
     private static boolean mayNotKnow(
             Optional<StreamsMember> known, StreamsMember member, StreamsGroupHeartbeat heartbeat) {
         boolean inEpoch = known.filter(before -> before.progress().memberEpoch() == heartbeat.memberEpoch())
@@ -180,7 +182,7 @@ public final class StreamsHeartbeats {
         }
         if (!causes.isEmpty()) {
             if (latest.epoch() == 0) {
-                causes.subList(1, causes.size()).clear(); // Everything is new to a new group.
+                causes.subList(1, causes.size()).clear(); // Everything differs for a new group.
             }
             causes.forEach(cause -> group.history().note(cause, turn.nowMs()));
             turn.emit(new StreamsGroupEvent.GroupEpoch(
@@ -197,7 +199,7 @@ public final class StreamsHeartbeats {
     private StreamsMember reconcile(StreamsGroup group, StreamsGroupHeartbeat heartbeat, Turn<GroupEvent> turn) {
         StreamsMember member = group.member(heartbeat.memberId()).orElseThrow();
         if (member.progress().phase() == MemberPhase.STABLE && member.progress().memberEpoch() == group.targetEpoch()) {
-            return member; // The usual case, which must not index the tasks of all members.
+            return member; // The common case, which must avoid indexing the tasks of all members.
         }
         boolean joins = heartbeat.memberEpoch() == StreamsGroupHeartbeat.JOINS;
         StreamsProgress next = new TaskReconciliation(
@@ -213,7 +215,7 @@ public final class StreamsHeartbeats {
         return member.with(next);
     }
 
-    /** A member goes, for good or for now. */
+    /** Handles a member that leaves permanently or temporarily. */
     public void leave(
             StreamsGroup group,
             StreamsGroupHeartbeat heartbeat,

@@ -9,13 +9,13 @@ import io.millrace.coordinator.group.task.Tasks;
 /**
  * A member of a streams group. Immutable.
  *
- * @param target what it is to run in the end
+ * @param target its target assignment
  */
 public record StreamsMember(String memberId, StreamsMemberSpec spec, StreamsProgress progress, Tasks target) {
     /** The sorted maps of its tags and epochs, and its share of the group's soft state. */
     private static final int EXTRA_BYTES = 350;
 
-    /** Somebody of whom only a part was read so far, in a log that was compacted. */
+    /** Creates a placeholder for a member that has been only partly replayed from a compacted log. */
     static StreamsMember unknown(String memberId) {
         return new StreamsMember(memberId, StreamsMemberSpec.UNKNOWN, StreamsProgress.NEW, Tasks.NONE);
     }
@@ -32,7 +32,7 @@ public record StreamsMember(String memberId, StreamsMemberSpec spec, StreamsProg
         return new StreamsMember(memberId, spec, progress, newTarget);
     }
 
-    /** Everything that it may be running, also what it was told to give up. */
+    /** Returns all tasks that it may be running, including those pending revocation. */
     public Tasks running() {
         return progress.pendingRevocation().isEmpty()
                 ? progress.assigned()

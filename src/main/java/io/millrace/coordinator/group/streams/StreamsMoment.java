@@ -17,13 +17,14 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a coordinator knows of a streams group and does not write down: the next one learns it from the members. Owned by its group.
+ * The soft state of a streams group. After a failover, the new coordinator rebuilds it from heartbeats. Owned by its
+ * group.
  */
 final class StreamsMoment {
     private static final int MOST_MOVES = 500;
     private static final int MOVE_BYTES = 160;
 
-    /** Of one member; more than that are not looked for when tasks are handed out. */
+    /** The maximum number of task offsets kept per member. The assignor ignores the rest. */
     private static final int MOST_STATES = 10_000;
 
     private final Map<String, Long> lastHeardMs = new HashMap<>();
@@ -43,7 +44,7 @@ final class StreamsMoment {
 
     private record Planned(StreamsTopology topology, long metadataHash, Outcome<TopologyPlan> plan) {}
 
-    /** The hash of the topics of a topology; computed again when the topology or the catalog has changed. */
+    /** Returns the metadata hash of a topology's topics. Recomputed when the topology or the catalog changes. */
     long hashOf(StreamsTopology topology, TopicCatalog catalog) {
         long version = catalog.version();
         Hashed known = hashed;
@@ -60,7 +61,7 @@ final class StreamsMoment {
         return (taskOffsets + returning.lastProcesses().size()) * GroupSizes.TASK + (long) moves.size() * MOVE_BYTES;
     }
 
-    /** The plan for a topology over the topics that are there now; made anew when either has changed. */
+    /** Returns the plan for a topology and the current topics. Recomputed when either changes. */
     Outcome<TopologyPlan> planOf(StreamsTopology topology, long metadataHash, TopicCatalog catalog) {
         Planned known = planned;
         if (known == null
@@ -101,7 +102,7 @@ final class StreamsMoment {
         ends.remove(memberId);
     }
 
-    /** A member says how far its copies of states are; what its disk has of other topologies is of no use. */
+    /** Records a member's task offsets, ignoring local state of other topologies. */
     void note(String memberId, StateProgress progress, StreamsTopology topology) {
         taskOffsets -= countOf(memberId);
         progress.offsets().ifPresent(known -> offsets.put(memberId, ofTopology(known, topology)));
@@ -128,7 +129,7 @@ final class StreamsMoment {
         return ends.getOrDefault(memberId, Map.of());
     }
 
-    /** Somebody has joined; the first one of a group begins its time to grow. */
+    /** Records a join. The first member starts the initial rebalance delay. */
     void joined(boolean first, long nowMs) {
         if (first) {
             beganMs = nowMs;
@@ -137,12 +138,12 @@ final class StreamsMoment {
         grownMs = nowMs;
     }
 
-    /** Whether a group that has just begun waits for more members, so that tasks are not handed out member by member. */
+    /** Returns whether the group is in its initial rebalance delay, which avoids one assignment per joining member. */
     boolean isGrowing(long nowMs, int longestMs, int quietMs) {
         return beganMs != Long.MIN_VALUE && nowMs < beganMs + longestMs && nowMs < grownMs + quietMs;
     }
 
-    /** It has its first target. */
+    /** Ends the initial rebalance delay, because the first target assignment exists. */
     void hasGrown() {
         beganMs = Long.MIN_VALUE;
     }
@@ -174,7 +175,7 @@ final class StreamsMoment {
         endpointEpoch++;
     }
 
-    /** After a failover members know endpoints of epochs that are not known here: none of those must come again. */
+    /** After a failover, members hold endpoint epochs of the previous coordinator, which must not be reused. */
     void loaded(long nowMs) {
         endpointEpoch = (int) Math.floorMod(nowMs / 1_000, (long) Integer.MAX_VALUE);
     }

@@ -7,7 +7,7 @@ import io.millrace.coordinator.group.shared.GroupTimer;
 import io.millrace.coordinator.group.shared.RebalanceCause;
 import io.millrace.coordinator.group.shared.StreamsSettings;
 
-/** Signs of life of the members of streams groups, and what happens without them. Stateless; changes the groups of its worker. */
+/** Manages the session and rebalance timeouts of streams group members. Stateless; mutates the groups of its worker. */
 public final class StreamsSessions {
     private final StreamsSettings settings;
     private final StreamsEnrolment enrolment;
@@ -24,7 +24,7 @@ public final class StreamsSessions {
                 settings.of(group.groupId()).sessionTimeoutMs());
     }
 
-    /** Limits the time in which a member has to give up what it was told to. */
+    /** Limits the time that a member has to revoke tasks. */
     void watchRevocation(StreamsGroup group, StreamsMember member, Turn<GroupEvent> turn) {
         GroupTimer timer = new GroupTimer.Revocation(group.groupId(), member.memberId());
         if (member.progress().phase() == MemberPhase.UNREVOKED_PARTITIONS) {
@@ -39,7 +39,7 @@ public final class StreamsSessions {
         remove(group, memberId, "sent no heartbeat for " + timeoutMs + " ms", turn);
     }
 
-    /** A member that does not give up what it was told to, within its rebalance timeout, is out. */
+    /** Fences a member that has not revoked its tasks within its rebalance timeout. */
     public void onRevocationOver(StreamsGroup group, String memberId, Turn<GroupEvent> turn) {
         if (group.member(memberId)
                 .filter(member -> member.progress().phase() == MemberPhase.UNREVOKED_PARTITIONS)
@@ -55,7 +55,7 @@ public final class StreamsSessions {
         });
     }
 
-    /** Gives everybody that was loaded its time again. */
+    /** Restarts the timeouts of all loaded members. */
     public void loaded(StreamsGroup group, Turn<GroupEvent> turn) {
         group.moment().loaded(turn.nowMs());
         for (StreamsMember member : group.members()) {

@@ -16,11 +16,11 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the target of a streams group, and notes why tasks move by it. Stateless. */
+/** Computes a streams group's target assignment and records the reason for each task move. Stateless. */
 final class StreamsTargets {
     private StreamsTargets() {}
 
-    /** Makes a target for the group's epoch and stores what is different in it. */
+    /** Computes the target assignment for the group epoch and persists the changes. */
     static void make(StreamsGroup group, TopologyPlan plan, StreamsRules rules, Turn<GroupEvent> turn) {
         Map<String, Map<TaskId, Long>> states = statesByProcess(group);
         List<TaskRunner> runners = group.members().stream()
@@ -40,12 +40,12 @@ final class StreamsTargets {
                 turn.emit(new StreamsGroupEvent.TargetAssigned(group.groupId(), runner.memberId(), target));
             }
         }
-        // Nobody waits for the one that gives something because of one that gives nothing.
+        // An empty assignment must not delay the next one by the assignment interval.
         turn.emit(new StreamsGroupEvent.TargetEpoch(
                 group.groupId(), group.groupEpoch(), plan.isReady() ? turn.nowMs() : 0));
     }
 
-    /** The states on each disk: those that its members report, those that they run, and those that they ran before a restart. */
+    /** Returns the local state of each process: the tasks that its members report, run, or ran before a restart. */
     private static Map<String, Map<TaskId, Long>> statesByProcess(StreamsGroup group) {
         Map<String, Map<TaskId, Long>> states = new HashMap<>();
         for (StreamsMember member : group.members()) {

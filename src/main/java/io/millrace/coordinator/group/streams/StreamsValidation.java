@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Heartbeats of the streams protocol that contradict themselves, refused before any group is looked at. Stateless. */
+/** Rejects invalid streams protocol heartbeats before any group is looked up. Stateless. */
 public final class StreamsValidation {
     private StreamsValidation() {}
 

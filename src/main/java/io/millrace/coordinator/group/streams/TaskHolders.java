@@ -7,7 +7,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/** Which member runs which task, and which processes have a copy of its state open. Confined to one turn. */
+/** An index of the member that runs each task and the processes that have its state open. Confined to one decision. */
 final class TaskHolders {
     private final Map<TaskId, String> active = new HashMap<>();
     private final Map<TaskId, String> activeProcess = new HashMap<>();
@@ -32,7 +32,7 @@ final class TaskHolders {
         copies.computeIfAbsent(task, unused -> new HashSet<>(2)).add(copy);
     }
 
-    /** Whether nobody else runs a task, and no other member of the same process has its state open. */
+    /** Returns whether no other member runs the task and no other member of the same process has its state open. */
     boolean isFreeToRun(StreamsMember member, TaskId task) {
         String holder = active.get(task);
         return (holder == null || holder.equals(member.memberId())) && !isOpenBeside(member, task);

@@ -9,19 +9,20 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * The next step of one member towards its target: give up first, then take what is free. The phases are those of the consumer protocol.
- * A task changes its role at a member without being given up, since its state stays there:
+ * Computes one member's next step toward its target assignment: revoke first, then acquire free tasks. The states are
+ * those of the consumer protocol. A task that changes its role on the same member keeps its state there and is not
+ * fully revoked:
  *
  * <ul>
- *   <li>from active to standby at once, while the active one is told to end;
- *   <li>from standby to active when nobody else has it any more; until then it stays a standby.
+ * <li>Active to standby takes effect immediately, while the active task is being revoked.
+ * <li>Standby to active takes effect once no other member has the task. Until then it remains a standby.
  * </ul>
  *
- * Immutable.
+ * <p>Immutable.
  *
- * @param targetEpoch epoch of the target
- * @param holders who has which task
- * @param owned what the member says it runs; empty when it does not say
+ * @param targetEpoch the epoch of the target assignment
+ * @param holders the current owners of the tasks
+ * @param owned the tasks that the member reports running, or empty if not reported
  */
 record TaskReconciliation(StreamsMember member, int targetEpoch, TaskHolders holders, Optional<Tasks> owned) {
 
@@ -70,7 +71,7 @@ record TaskReconciliation(StreamsMember member, int targetEpoch, TaskHolders hol
                         Tasks.NONE);
     }
 
-    /** Takes copies that are free, and says whether that were all. */
+    /** Acquires the standby or warm-up tasks that are free, and returns whether all of them were. */
     private boolean take(SortedSet<TaskId> wanted, SortedSet<TaskId> having) {
         boolean complete = true;
         for (TaskId task : wanted) {
@@ -85,7 +86,9 @@ record TaskReconciliation(StreamsMember member, int targetEpoch, TaskHolders hol
         return complete;
     }
 
-    /** What stays, with copies of tasks that change their role here. */
+    /**
+     * Returns the retained tasks, plus the standby or warm-up replicas of tasks that change their role on this member.
+     */
     private Tasks rolesKept(Tasks assigned, Tasks target, Tasks kept) {
         SortedSet<TaskId> standby = new TreeSet<>(kept.standby());
         SortedSet<TaskId> warmup = new TreeSet<>(kept.warmup());
@@ -109,7 +112,7 @@ record TaskReconciliation(StreamsMember member, int targetEpoch, TaskHolders hol
         return new Tasks(kept.active(), standby, warmup);
     }
 
-    /** Copies that the member is not to have in any role. */
+    /** Returns the standby or warm-up tasks that are not in the target in any role. */
     private static SortedSet<TaskId> without(SortedSet<TaskId> copies, Tasks target) {
         SortedSet<TaskId> gone = new TreeSet<>(copies);
         gone.removeIf(target::has);

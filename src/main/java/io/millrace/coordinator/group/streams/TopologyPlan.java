@@ -20,12 +20,12 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * A topology over the topics that there are: its tasks, or what is in its way. Immutable.
+ * A topology resolved against the existing topics: its tasks, or the reason why it is not ready. Immutable.
  *
- * @param topology with a number of partitions for each of its own topics, where that is known
- * @param tasks none until every topic is there
- * @param problem why there are none
- * @param missing topics of the application that are to be created
+ * @param topology the topology, with the partition count of each internal topic where known
+ * @param tasks empty until every topic exists
+ * @param problem the reason why there are no tasks
+ * @param missing the internal topics to create
  */
 record TopologyPlan(StreamsTopology topology, TaskSpace tasks, Optional<Status> problem, List<InternalTopic> missing) {
     private static final int MOST_NAMED = 3;
@@ -38,7 +38,7 @@ record TopologyPlan(StreamsTopology topology, TaskSpace tasks, Optional<Status> 
         return problem.isEmpty();
     }
 
-    /** Plans a topology; refused when no topics could ever make it work. */
+    /** Resolves a topology. Fails if it is invalid regardless of which topics exist. */
     static Outcome<TopologyPlan> of(StreamsTopology topology, TopicCatalog catalog) {
         SortedSet<String> absent = topology.subtopologies().stream()
                 .flatMap(part -> part.sourceTopics().stream())

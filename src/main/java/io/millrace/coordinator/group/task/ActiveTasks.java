@@ -11,11 +11,12 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Gives each task to one member, so that no member has more than one more than another. Whoever has a task keeps it unless that would
- * break this; what moves goes where its state is, if it can. Confined to one assignment.
+ * Assigns each active task to one member, so that task counts differ by at most one. A task stays with its owner unless
+ * that would break the balance. A task that moves goes to a member with its state if possible. Confined to one
+ * assignment computation.
  */
 final class ActiveTasks {
-    /** In this order some of each part stay, and some of each go. */
+    /** Interleaves subtopologies, so that both the retained and the moved tasks are spread across them. */
     private static final Comparator<TaskId> ACROSS_PARTS =
             Comparator.comparingInt(TaskId::partition).thenComparing(TaskId::subtopology);
 
@@ -23,12 +24,12 @@ final class ActiveTasks {
 
     private final Crew crew;
     private final List<TaskId> tasks;
-    /** Least that everybody gets. */
+    /** The minimum number of tasks per member. */
     private final int share;
-    /** How many more may still get one more. */
+    /** How many more members may still get one extra task. */
     private int extras;
 
-    /** Who has a copy of a state: a standby, or what is left on the disk. */
+    /** The members that have each task's state, as a standby or left on disk. */
     private final Map<TaskId, List<Hand>> copies = new HashMap<>();
 
     ActiveTasks(Crew crew, List<TaskId> tasks) {
@@ -58,7 +59,7 @@ final class ActiveTasks {
         new StateSwaps(copies, 0).improve(crew);
     }
 
-    /** Those with most of them are the first to keep one more than the share. */
+    /** The members with the most tasks are the first to keep an extra one. */
     private void keep(Set<TaskId> open) {
         Map<Hand, List<TaskId>> held = new HashMap<>();
         Set<TaskId> known = new HashSet<>();
@@ -92,7 +93,7 @@ final class ActiveTasks {
         return held.getOrDefault(hand, List.of()).size();
     }
 
-    /** Where some must go, those go whose state is already with somebody who has room. */
+    /** If tasks must move, prefers those whose state is already on a member with spare capacity. */
     private List<TaskId> stayLonger(List<TaskId> own, Map<Hand, List<TaskId>> held) {
         if (own.size() <= share) {
             return own;

@@ -10,9 +10,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** The members of one assignment while tasks are being given to them. Confined to that assignment. */
+/** The members and their tasks while an assignment is being computed. Confined to that computation. */
 final class Crew {
-    /** Members on one disk. */
+    /** The members of one process, which share a state directory. */
     static final class Instance {
         final Map<String, String> tags;
         final List<Hand> hands = new ArrayList<>();
@@ -22,7 +22,7 @@ final class Crew {
             this.tags = tags;
         }
 
-        /** Tasks for each of its members. */
+        /** Returns the average number of tasks per member. */
         double load() {
             return (double) tasks.size() / hands.size();
         }
@@ -36,7 +36,7 @@ final class Crew {
         }
     }
 
-    /** One member. */
+    /** One member and the tasks assigned to it so far. */
     static final class Hand {
         final TaskRunner runner;
         final Instance process;
@@ -69,7 +69,10 @@ final class Crew {
             activeByPart.merge(task.subtopology(), -1, Integer::sum);
         }
 
-        /** How recent the state of a task is here; negative without one. An assigned standby counts as caught up. */
+        /**
+         * Returns the offset of this member's state for a task, or a negative value if it has none. An assigned standby
+         * counts as caught up.
+         */
         long offsetOf(TaskId task) {
             boolean follows = runner.current().standby().contains(task)
                     || runner.current().warmup().contains(task);

@@ -10,17 +10,18 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives copies of states to members, never two of one state to one process. A copy stays where it is, or is made where the state is;
- * with tags, copies are spread over their values first. Confined to one assignment, behind that of the active tasks.
+ * Assigns standby tasks, never placing two replicas of a task on one process. A standby stays where it is or goes where
+ * the state is. With rack-aware tags, spreading across tag values takes priority. Confined to one assignment
+ * computation; runs after the active tasks are assigned.
  */
 final class StandbyTasks {
     private final Crew crew;
     private final List<String> tags;
     private final int copies;
-    /** Most tasks that a member may have and still keep a copy. */
+    /** The maximum number of tasks that a member may have and still keep a standby. */
     private final int quota;
 
-    /** Who has had the state of a task, those with a standby first. */
+    /** The members that have had each task's state, those with a standby first. */
     private final Map<TaskId, List<Hand>> before = new HashMap<>();
 
     StandbyTasks(Crew crew, List<TaskId> stateful, int wanted, List<String> tags) {
@@ -101,7 +102,7 @@ final class StandbyTasks {
         return most;
     }
 
-    /** Tags by which a process differs from all that have the task. */
+    /** Counts the tags in which a process differs from all processes that already have the task. */
     private int news(Instance process, List<Instance> taken) {
         int news = 0;
         for (String tag : tags) {

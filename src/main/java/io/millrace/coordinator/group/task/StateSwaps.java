@@ -11,19 +11,20 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /**
- * Rotates active tasks between members so that fewer of them have to restore their state. A greedy assignment can fill a member before
- * a task whose state is only there gets its turn; this searches for an augmenting path, as bipartite matching does. A rotation stays
- * within one subtopology, so every member keeps its number of tasks of each. Confined to one assignment.
+ * Rotates active tasks between members so that fewer of them have to restore their state. A greedy assignment can fill
+ * a member before it reaches a task whose state is only there, so this searches for an augmenting path, as in bipartite
+ * matching. A rotation stays within one subtopology, so every member keeps its task count for each. Confined to one
+ * assignment computation.
  */
 final class StateSwaps {
     private final Map<TaskId, List<Hand>> copies;
     private final long minOffset;
 
     /**
-     * Swaps for one level of state.
+     * Creates an optimizer for one threshold of state freshness.
      *
-     * @param copies the members that have some state of a task
-     * @param minOffset an older state counts as none
+     * @param copies the members that have any state for each task
+     * @param minOffset state below this offset is ignored
      */
     StateSwaps(Map<TaskId, List<Hand>> copies, long minOffset) {
         this.copies = copies;

@@ -10,24 +10,23 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Hands out the tasks of an application: each is active once, everybody has about as many, and copies of states are on other
- * processes. What is there stays as long as it is no worse than what would be made anew, so that no task moves without a reason.
- * Stateless.
+ * The sticky task assignor. Each task is active exactly once, the load is balanced, and standbys are on other
+ * processes. The current assignment is kept unless a new one is better, so no task moves without a reason. Stateless.
  */
 public final class StickyTasks {
-    /** As Kafka calls it. */
+    /** Kafka's name for this assignor. */
     public static final String NAME = "sticky";
 
-    /** What is made is looked at again, so that the next time does not find it wanting. */
+    /** The result is re-evaluated up to this many times, so that the next assignment does not change it again. */
     private static final int MOST_ROUNDS = 5;
 
     private StickyTasks() {}
 
     /**
-     * Tasks by member.
+     * Computes the tasks by member ID.
      *
-     * @param standbys wanted copies of each state; fewer where there are not as many other processes
-     * @param tags over whose values copies are to be spread
+     * @param standbys the desired standbys per stateful task; fewer if there are not enough other processes
+     * @param tags the tags across whose values standbys are spread
      */
     public static Map<String, Tasks> assign(
             Collection<TaskRunner> runners, TaskSpace space, int standbys, List<String> tags) {
@@ -65,7 +64,10 @@ public final class StickyTasks {
         return stays ? current : made;
     }
 
-    /** Whether every task is active once, and has its copies on other processes, and nobody has anything else. */
+    /**
+     * Returns whether every task is active exactly once, has its standbys on other processes, and no other task is
+     * assigned.
+     */
     private static boolean isComplete(Collection<TaskRunner> runners, TaskSpace space, int copies) {
         Set<TaskId> active = new HashSet<>();
         Map<TaskId, Integer> followers = new HashMap<>();
@@ -101,7 +103,7 @@ public final class StickyTasks {
         return counts.getMax() - counts.getMin();
     }
 
-    /** How many active tasks are assigned to a process whose state of them is caught up. */
+    /** Counts the active tasks that are assigned to a process with caught-up state for them. */
     private static long withState(Collection<TaskRunner> runners, Map<String, Tasks> tasks) {
         return runners.stream()
                 .mapToLong(runner -> tasks.getOrDefault(runner.memberId(), Tasks.NONE).active().stream()
@@ -112,7 +114,7 @@ public final class StickyTasks {
 
     private record Place(String tag, String value, TaskId task) {}
 
-    /** Over how many values of tags the tasks are spread. */
+    /** Counts the tag values across which the tasks are spread. */
     private static int variety(Collection<TaskRunner> runners, Map<String, Tasks> tasks, List<String> tags) {
         Set<Place> places = new HashSet<>();
         for (String tag : tags) {

@@ -2,7 +2,7 @@ package io.millrace.coordinator.group.task;
 
 import java.util.Comparator;
 
-/** One task: a part of a topology, over one partition of what it reads. Ordered by both. Immutable. */
+/** Identifies a task by subtopology and input partition, and sorts in that order. Immutable. */
 public record TaskId(String subtopology, int partition) implements Comparable<TaskId> {
     private static final Comparator<TaskId> ORDER =
             Comparator.comparing(TaskId::subtopology).thenComparingInt(TaskId::partition);
@@ -12,7 +12,7 @@ public record TaskId(String subtopology, int partition) implements Comparable<Ta
         return ORDER.compare(this, other);
     }
 
-    /** As Kafka Streams writes it. */
+    /** Formats the ID as Kafka Streams does. */
     @Override
     public String toString() {
         return subtopology + "_" + partition;

@@ -3,16 +3,17 @@ package io.millrace.coordinator.group.task;
 import java.util.Map;
 
 /**
- * Somebody to whom tasks may be given. Immutable.
+ * A member as input to the task assignor. Immutable.
  *
- * @param processId by which those are known that share one disk, and fail together
- * @param tags such as the zone it is in
- * @param current what it has now
- * @param states tasks whose state is on the disk of its process, each with the sum of its changelog offsets or {@link #CAUGHT_UP}
+ * @param processId identifies the members that share a disk and fail together
+ * @param tags client tags, such as the zone
+ * @param current its current tasks
+ * @param states the tasks with state on its process's disk, each with the sum of its changelog offsets or {@link
+ *     #CAUGHT_UP}
  */
 public record TaskRunner(
         String memberId, String processId, Map<String, String> tags, Tasks current, Map<TaskId, Long> states) {
-    /** Stands for the offset of a state that its process keeps up to date, or kept up to date until it stopped. */
+    /** The offset of state that its process keeps up to date, or kept up to date until it stopped. */
     public static final long CAUGHT_UP = Long.MAX_VALUE;
 
     public TaskRunner {

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** All tasks of an application, by the parts of its topology. Immutable. */
+/** All tasks of an application, by subtopology. Immutable. */
 public record TaskSpace(SortedMap<String, Part> parts) {
     public static final TaskSpace NONE = new TaskSpace(new TreeMap<>());
 
@@ -15,9 +15,9 @@ public record TaskSpace(SortedMap<String, Part> parts) {
     }
 
     /**
-     * A part of the topology.
+     * A subtopology.
      *
-     * @param stateful whether its tasks have a state that others may follow
+     * @param stateful whether its tasks have state that standbys can replicate
      */
     public record Part(int taskCount, boolean stateful) {}
 
@@ -38,12 +38,12 @@ public record TaskSpace(SortedMap<String, Part> parts) {
         return part != null && part.stateful();
     }
 
-    /** Every task, those of one part behind each other. */
+    /** Returns all tasks, grouped by subtopology. */
     public List<TaskId> all() {
         return collect(false);
     }
 
-    /** Those with a state. */
+    /** Returns the stateful tasks. */
     public List<TaskId> stateful() {
         return collect(true);
     }

@@ -6,11 +6,11 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Tasks in their three roles, each in a fixed order, so that equal ones become equal records. Immutable.
+ * Active, standby and warm-up tasks. Each set is sorted, so that equal values serialize to equal records. Immutable.
  *
- * @param active what is processed; one task is active at one member
- * @param standby copies of state that follow, to take over
- * @param warmup copies of state that are being made for a task that is to move
+ * @param active the tasks being processed; a task is active on only one member
+ * @param standby state replicas that are kept for failover
+ * @param warmup state replicas that are being built for a task that is about to move
  */
 public record Tasks(SortedSet<TaskId> active, SortedSet<TaskId> standby, SortedSet<TaskId> warmup) {
     public static final Tasks NONE = new Tasks(new TreeSet<>(), new TreeSet<>(), new TreeSet<>());
@@ -29,31 +29,31 @@ public record Tasks(SortedSet<TaskId> active, SortedSet<TaskId> standby, SortedS
         return active.isEmpty() && standby.isEmpty() && warmup.isEmpty();
     }
 
-    /** Whether a task is here in any role. */
+    /** Returns whether the task is present in any role. */
     public boolean has(TaskId task) {
         return active.contains(task) || standby.contains(task) || warmup.contains(task);
     }
 
-    /** Whether one of these tasks is here in the same role. */
+    /** Returns whether any of the given tasks is present in the same role. */
     public boolean hasAnyOf(Tasks others) {
         return !Collections.disjoint(active, others.active)
                 || !Collections.disjoint(standby, others.standby)
                 || !Collections.disjoint(warmup, others.warmup);
     }
 
-    /** Whether all of these tasks are here in the same role. */
+    /** Returns whether all of the given tasks are present in the same role. */
     public boolean hasAllOf(Tasks others) {
         return active.containsAll(others.active)
                 && standby.containsAll(others.standby)
                 && warmup.containsAll(others.warmup);
     }
 
-    /** Those that both have in the same role. */
+    /** Returns the intersection, role by role. */
     public Tasks and(Tasks others) {
         return new Tasks(common(active, others.active), common(standby, others.standby), common(warmup, others.warmup));
     }
 
-    /** Those that the others do not have in the same role. */
+    /** Returns the difference, role by role. */
     public Tasks minus(Tasks others) {
         return new Tasks(
                 without(active, others.active), without(standby, others.standby), without(warmup, others.warmup));

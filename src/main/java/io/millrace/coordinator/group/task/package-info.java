@@ -1,6 +1,6 @@
 /**
- * Tasks of Kafka Streams applications, and who is to run which, as a pure function of members, tasks and what everybody has now
- * (KIP-1071). Stateless. May depend on common only.
+ * Kafka Streams tasks and their assignment (KIP-1071), as a pure function of the members, the tasks and the current
+ * assignment. Stateless. May depend on common only.
  */
 @NullMarked
 package io.millrace.coordinator.group.task;

@@ -1,14 +1,15 @@
 package io.millrace.coordinator.group.watch;
 
 /**
- * When a group is worth an alert. Immutable.
+ * The thresholds of group alerts. Immutable.
  *
- * @param maxLag records: {@code group.alert.lag.records}
- * @param ownerlessMs how long a partition may be without an owner: {@code group.alert.ownerless.ms}
- * @param lossWarningMs how long before a loss: {@code group.alert.retention.ms}
- * @param maxRebalancesPerHour that nobody asked for: {@code group.alert.rebalances.per.hour}
- * @param clearAfterMs how long all must be well before an alert is cleared: {@code group.alert.clear.ms}
- * @param stalledMs how long a group with members may have lag without committing progress: {@code group.alert.stalled.ms}
+ * @param maxLag the maximum lag in records: {@code group.alert.lag.records}
+ * @param ownerlessMs how long a partition may have no owner: {@code group.alert.ownerless.ms}
+ * @param lossWarningMs how long before data loss to warn: {@code group.alert.retention.ms}
+ * @param maxRebalancesPerHour the limit for unplanned rebalances: {@code group.alert.rebalances.per.hour}
+ * @param clearAfterMs how long a group must be healthy before an alert is cleared: {@code group.alert.clear.ms}
+ * @param stalledMs how long a group with members may have lag without committing progress: {@code
+ *     group.alert.stalled.ms}
  */
 public record AlertRules(
         long maxLag,
@@ -18,6 +19,6 @@ public record AlertRules(
         long clearAfterMs,
         long stalledMs) {
 
-    /** What is in force when nothing is configured. */
+    /** The default thresholds. */
     public static final AlertRules DEFAULTS = new AlertRules(10_000, 60_000, 3_600_000, 1, 30_000, 180_000);
 }

@@ -1,36 +1,36 @@
 package io.millrace.coordinator.group.watch;
 
 /**
- * Something about a group that a person should know. Immutable; at most one of each kind is raised for a group.
+ * An alert about a group. A group has at most one alert of each kind. Immutable.
  *
- * @param message a sentence: what, where, how bad, as of the latest look
- * @param raisedMs wall-clock time since when it has been raised
+ * @param message what is wrong, where, and how badly, as of the latest check
+ * @param raisedMs the wall-clock time at which it was raised
  */
 public record GroupAlert(Kind kind, String groupId, String message, long raisedMs) {
-    /** What it is about. */
+    /** The type of an alert. */
     public enum Kind {
-        /** The group has not consumed more records than it may. */
+        /** The group's lag exceeds the threshold. */
         LAG("lag"),
 
-        /** A partition that the group is to consume is with no member. */
+        /** A subscribed partition is not assigned to any member. */
         NO_OWNER("no-owner"),
 
-        /** Retention has taken records that were not consumed, or is about to. */
+        /** Retention has deleted unconsumed records, or is about to. */
         DATA_LOSS("data-loss"),
 
         /** The group has members but makes no progress: they wait for one that does not rejoin, or do not commit. */
         STANDSTILL("standstill"),
 
-        /** The group has to rebalance again and again because members are lost or too slow. */
+        /** The group rebalances repeatedly because members are lost or too slow. */
         REBALANCES("rebalances"),
 
-        /** A partition loses one consumer after the other at the same record. */
+        /** Successive consumers of a partition fail at the same record. */
         POISON("poison"),
 
-        /** Records that the group gives up wait for their dead letters, because nobody can write those. */
+        /** Failed records are waiting because they cannot be written to the DLQ. */
         DEAD_LETTERS("dead-letters"),
 
-        /** The group gives up so many records that what it needs must be down. */
+        /** So many records are being dead-lettered that a dependency of the consumers is probably down. */
         DEAD_LETTER_FLOOD("dead-letter-flood");
 
         private final String label;
@@ -39,7 +39,7 @@ public record GroupAlert(Kind kind, String groupId, String message, long raisedM
             this.label = label;
         }
 
-        /** Name in logs, events and figures. */
+        /** Returns the name used in logs, events and metrics. */
         public String label() {
             return label;
         }

@@ -11,11 +11,12 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * The alerts about the groups that one node coordinates. Owned by the monitor. Holds a condition of each kind for every group that it
- * has observed, and a forecast for each of their partitions.
+ * The alerts for the groups that one broker coordinates. Owned by the monitor. Holds a condition of each kind for every
+ * observed group, and a forecast for each of their partitions.
  *
- * <p>Abandoned groups must not bury the alerts that matter. A group without members raises an alert only while fewer than a limit of
- * that kind are raised. The limit is higher for a group that has lost its members than for one that was never seen with any.
+ * <p>Abandoned groups must not drown out important alerts, so an empty group raises an alert only while the number of
+ * active alerts of that kind is below a limit. The limit is higher for a group that has lost its members than for one
+ * that was never seen with any.
  */
 public final class GroupAlerts {
 
@@ -32,7 +33,7 @@ public final class GroupAlerts {
         this.rules = rules;
     }
 
-    /** The alerts that were raised and cleared, and all that are raised now. Immutable. */
+    /** The newly raised alerts, the newly cleared ones, and all active ones. Immutable. */
     public record Changes(List<GroupAlert> raised, List<GroupAlert> cleared, List<GroupAlert> standing) {}
 
     /** Evaluates one check of a group. */
@@ -88,7 +89,7 @@ public final class GroupAlerts {
         return changes;
     }
 
-    /** What is remembered of one group between checks. */
+    /** The state of one group between checks. */
     private static final class WatchedGroup {
 
         private final GroupFindings findings;

@@ -12,19 +12,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** What a look at one group says about each kind of alert. Owned by whoever watches; remembers the forecasts of retention. */
+/** Evaluates each kind of alert for one group. Owned by the monitor. Keeps the retention forecasts between checks. */
 final class GroupFindings {
     private static final long HOUR_MS = 3_600_000;
     private static final long MINUTE_MS = 60_000;
     private static final long NEVER = Long.MAX_VALUE;
 
-    /** Below this share of the limit the lag is good again; between the two nothing changes. */
+    /** The lag is healthy again below this fraction of the limit. Between the two, the alert state does not change. */
     private static final double GOOD_LAG = 0.8;
 
-    /** Above this multiple of the warning time a loss is far away again. */
+    /** Data loss is no longer imminent above this multiple of the warning time. */
     private static final double GOOD_LOSS = 1.5;
 
-    /** Weight of the newest change of the lag. */
+    /** The smoothing weight of the latest change in lag. */
     private static final double WEIGHT = 0.2;
 
     private final AlertRules rules;
@@ -42,7 +42,7 @@ final class GroupFindings {
         this.stalls = new StallDetector(rules.stalledMs());
     }
 
-    /** One finding for each kind. */
+    /** Returns one finding for each kind of alert. */
     List<GroupFinding> of(GroupLag look, long nowMs) {
         return List.of(
                 lag(look, nowMs),
@@ -53,7 +53,7 @@ final class GroupFindings {
                 poison.of(look));
     }
 
-    /** A group that has just begun, or that will be through within the hour, needs nobody. */
+    /** No alert is needed for a group that has just started or will catch up within an hour. */
     private GroupFinding lag(GroupLag look, long nowMs) {
         long lag = look.lag();
         long passedMs = nowMs - lookedMs;
@@ -79,7 +79,7 @@ final class GroupFindings {
                         + Amounts.count(rules.maxLag(), "record") + ".");
     }
 
-    /** A group that nobody is in misses its owners only while records wait for them. */
+    /** An empty group is reported for unowned partitions only while it has lag. */
     private static GroupFinding owners(GroupLag look) {
         boolean inhabited = !look.view().members().isEmpty();
         List<TopicPartition> ownerless = look.partitions().stream()
@@ -138,7 +138,10 @@ final class GroupFindings {
         return new GroupFinding(Kind.DATA_LOSS, level, message);
     }
 
-    /** By Kafka's rules all wait for the slowest, as long as its own settings allow; a minute is more than a healthy one takes. */
+    /**
+     * In Kafka's protocol, all members wait for the slowest one, up to its own timeout. A healthy member needs less
+     * than a minute.
+     */
     private GroupFinding standstill(GroupLag look, long nowMs) {
         List<MemberView> awaited =
                 look.view().members().stream().filter(MemberView::awaited).toList();

@@ -10,17 +10,19 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * A group with its lag in every partition, from one look. Immutable.
+ * A group's lag in every partition, from one check. Immutable.
  *
- * @param view the group as its coordinator saw it
- * @param lookedMs wall-clock time of the look
+ * @param view the coordinator's view of the group
+ * @param lookedMs the wall-clock time of the check
  */
 public record GroupLag(GroupView view, List<PartitionLag> partitions, long lookedMs) {
     public GroupLag {
         partitions = List.copyOf(partitions);
     }
 
-    /** The lag of a group in logs that were looked at afterwards; those that are missing could not be asked. */
+    /**
+     * Computes the lag from log offsets fetched after the view. A log is missing if its leader could not be queried.
+     */
     public static GroupLag of(GroupView view, Map<PositionView, LogView> logs, long nowMs) {
         List<PartitionLag> partitions = new ArrayList<>(view.positions().size());
         for (PositionView position : view.positions()) {
@@ -29,7 +31,7 @@ public record GroupLag(GroupView view, List<PartitionLag> partitions, long looke
         return new GroupLag(view, partitions, nowMs);
     }
 
-    /** The group as far as it is about some topics. */
+    /** Returns the lag restricted to the matching topics. */
     public GroupLag in(Predicate<String> topics) {
         List<PartitionLag> seen = partitions.stream()
                 .filter(partition -> topics.test(partition.partition().topic()))
@@ -41,19 +43,19 @@ public record GroupLag(GroupView view, List<PartitionLag> partitions, long looke
         return view.groupId();
     }
 
-    /** As {@link GroupSummary#hasLag()}. */
+    /** See {@link GroupSummary#hasLag()}. */
     public boolean hasLag() {
         return GroupSummary.hasLag(view.type());
     }
 
-    /** Records that the group has not consumed, as far as it has committed and logs could be asked. */
+    /** Returns the total lag in records, over the partitions with a committed offset and known log offsets. */
     public long lag() {
         return partitions.stream()
                 .mapToLong(partition -> partition.lag().orElse(0L))
                 .sum();
     }
 
-    /** Age of the oldest of them. */
+    /** Returns the age of the oldest unconsumed record. */
     public long lagMs() {
         return partitions.stream()
                 .mapToLong(partition -> partition.lagMs().orElse(0L))
@@ -61,14 +63,14 @@ public record GroupLag(GroupView view, List<PartitionLag> partitions, long looke
                 .orElse(0);
     }
 
-    /** Time since the group last committed anything; empty when it never has. */
+    /** Returns the time since the group's last commit, or empty if it has never committed. */
     public Optional<Long> sinceCommitMs() {
         return partitions.stream()
                 .flatMap(partition -> partition.sinceCommitMs().stream())
                 .min(Long::compare);
     }
 
-    /** Time since any member was heard of: a heartbeat, a join, a commit; empty without members. */
+    /** Returns the time since the last heartbeat, join or commit of any member, or empty without members. */
     public Optional<Long> sinceHeardMs() {
         return view.members().stream()
                 .map(MemberView::lastHeardMs)

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  */
 public final class GroupSummary {
 
-    // The columns of a topic in numbers.
+    // The columns of a topic in {@code numbers}.
     private static final int LAG = 0;
     private static final int LAG_MS = 1;
     private static final int COMMITTED = 2;
@@ -38,10 +38,10 @@ public final class GroupSummary {
     private final List<OfPartition> partitions;
 
     /**
-     * A group in all partitions of a topic.
+     * A group's lag across all partitions of a topic.
      *
-     * @param lagMs age of the oldest record that was not consumed
-     * @param committed sum of the committed offsets; empty if there are none
+     * @param lagMs the age of the oldest unconsumed record
+     * @param committed the sum of the committed offsets, or empty if there are none
      */
     public record OfTopic(String topic, long lag, long lagMs, OptionalLong committed) {}
 
@@ -65,7 +65,7 @@ public final class GroupSummary {
         this.partitions = partitions;
     }
 
-    /** Sums up a group, with its partitions. */
+    /** Summarizes a group, including its partitions. */
     public static GroupSummary of(GroupLag group) {
         Map<String, Integer> rows = new LinkedHashMap<>();
         group.partitions()
@@ -128,7 +128,7 @@ public final class GroupSummary {
         return members;
     }
 
-    /** Records that the group has not consumed in some topics. */
+    /** Returns the lag in records in the matching topics. */
     public long lag(Predicate<String> ofTopics) {
         long lag = 0;
         for (int row = 0; row < topics.length; row++) {
@@ -137,7 +137,7 @@ public final class GroupSummary {
         return lag;
     }
 
-    /** Age of the oldest of them. */
+    /** Returns the age of the oldest unconsumed record in the matching topics. */
     public long lagMs(Predicate<String> ofTopics) {
         long lagMs = 0;
         for (int row = 0; row < topics.length; row++) {

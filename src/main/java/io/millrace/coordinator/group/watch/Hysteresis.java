@@ -1,11 +1,11 @@
 package io.millrace.coordinator.group.watch;
 
 /**
- * A condition that is raised once it has been bad for a while, and cleared once it has been good for a while; in between it
- * stays as it is. Owned by whoever watches.
+ * A condition that is raised after being bad for a minimum time and cleared after being good for a minimum time.
+ * Otherwise it keeps its state. Owned by the monitor.
  */
 final class Hysteresis {
-    /** How a look came out. */
+    /** The result of one check. */
     enum Level {
         GOOD,
         /** Neither bad enough to raise nor good enough to clear. */
@@ -24,7 +24,7 @@ final class Hysteresis {
         this.clearAfterMs = clearAfterMs;
     }
 
-    /** Takes one look in and says whether the condition is raised now. */
+    /** Records one check and returns whether the condition is now raised. */
     boolean observe(Level now, long nowMs) {
         if (now != level) {
             level = now;

@@ -8,18 +8,18 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * How the lag of a group went, for a chart: columns of the same length, oldest first. Immutable.
+ * A time series of a group's lag, for charts: columns of equal length, oldest first. Immutable.
  *
- * @param lags of all partitions together
- * @param partitions those with the most lag first; empty where a lag was not known
+ * @param lags the total lag of all partitions
+ * @param partitions the lag by partition, highest first; a value is empty where the lag was unknown
  */
 public record LagCourse(List<Long> timesMs, List<Long> lags, Map<TopicPartition, List<Optional<Long>>> partitions) {
-    /** Of a group that nothing is known of. */
+    /** The empty series of an unknown group. */
     public static final LagCourse NONE = new LagCourse(List.of(), List.of(), Map.of());
 
     public LagCourse {
         timesMs = List.copyOf(timesMs);
         lags = List.copyOf(lags);
-        partitions = Collections.unmodifiableMap(new LinkedHashMap<>(partitions)); // Keeps their order.
+        partitions = Collections.unmodifiableMap(new LinkedHashMap<>(partitions)); // Preserves the order.
     }
 }

@@ -14,11 +14,11 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * The lag of the groups that one node coordinates, as it was at the latest looks. Owned by the monitor. A group
- * has no value for a round in which it was not checked.
+ * The recent lag samples of the groups that one broker coordinates. Owned by the monitor. A group has no sample for a
+ * round in which it was not checked.
  *
- * <p>Bounded: so many looks of so many groups and, over all groups, so many partitions, 8 bytes each. Groups that come when there is
- * no place have no past, and partitions that come then have none of their own but count in the sum of their group.
+ * <p>The numbers of samples, groups and total partitions are bounded, at 8 bytes per sample. Groups beyond the limit
+ * have no history. Partitions beyond the limit have none of their own, but count toward their group's total.
  */
 public final class LagHistory {
     private static final long UNKNOWN = -1;
@@ -31,14 +31,14 @@ public final class LagHistory {
     private int partitionCount;
     private long lookCount;
 
-    /** A history of at most {@code looks}. */
+    /** Creates a history of at most {@code looks} samples. */
     public LagHistory(int looks, int maxGroups, int maxPartitions) {
         this.timesMs = new long[looks];
         this.maxGroups = maxGroups;
         this.maxPartitions = maxPartitions;
     }
 
-    /** Rings of one group, all written at the same place. */
+    /** The ring buffers of one group, which share one write index. */
     private final class Rings {
         private final long[] sum = emptyRing();
         private final Map<TopicPartition, long[]> partitions = new HashMap<>();
@@ -46,7 +46,7 @@ public final class LagHistory {
         /** The number of rounds that had begun when the rings were last written. */
         private long written = lookCount;
 
-        /** The rounds since then still hold the values of an earlier lap. */
+        /** Clears the slots of skipped rounds, which still hold values from an earlier lap. */
         private void clearSkipped() {
             for (long look = Math.max(written, lookCount - timesMs.length); look < lookCount; look++) {
                 int place = placeOf(look);
@@ -87,7 +87,7 @@ public final class LagHistory {
 
     public void beginRound(long nowMs) {
         if (lookCount > 0 && nowMs <= timesMs[placeOf(lookCount - 1)]) {
-            forgetAll(); // The clock was set back: a chart needs times that rise.
+            forgetAll(); // The clock went backward. Charts need increasing timestamps.
         }
         timesMs[placeOf(lookCount++)] = nowMs;
     }
@@ -105,7 +105,7 @@ public final class LagHistory {
         }
     }
 
-    /** Groups with members take the place of those that have had none for the longest time. */
+    /** Groups with members evict the groups that have been empty the longest. */
     private void makeRoom(GroupLag look) {
         withoutMembers.remove(look.groupId());
         Rings known = groups.get(look.groupId());
@@ -136,7 +136,10 @@ public final class LagHistory {
         return (int) (look % timesMs.length);
     }
 
-    /** The past of a group in some topics, with the partitions that had the most lag at the latest look. */
+    /**
+     * Returns a group's history in the matching topics, with the partitions that had the highest lag at the latest
+     * check.
+     */
     public LagCourse of(String groupId, int mostPartitions, Predicate<String> topics) {
         Rings rings = groups.get(groupId);
         if (rings == null) {

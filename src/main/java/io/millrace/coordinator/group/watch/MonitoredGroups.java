@@ -13,8 +13,9 @@ import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 
 /**
- * What a node remembers about the lag of the groups that it coordinates: a summary of each group, and alerts and history of the
- * {@linkplain TrackedGroups tracked} ones. Owned by the monitor's thread, except that any thread may read the summaries.
+ * The lag monitoring state of the groups that a broker coordinates: a summary of each group, plus alerts and history
+ * for the {@linkplain TrackedGroups tracked} ones. Owned by the monitor's thread, except that any thread may read the
+ * summaries.
  */
 public final class MonitoredGroups {
 

@@ -6,15 +6,15 @@ import io.millrace.coordinator.group.event.CommittedOffset;
 import java.util.Optional;
 
 /**
- * How far a group is behind in one partition. Immutable; nothing in it is ever negative, because the log is looked at after
- * the position and what cannot be is taken for zero.
+ * A group's lag in one partition. Immutable. No value is negative: the log offsets are fetched after the committed
+ * offset, and impossible values are clamped to zero.
  *
- * @param committed next offset to consume; empty when nothing was committed
- * @param log empty when the leader of the partition could not be asked
- * @param lag offsets up to the last stable one that are not consumed; 0 when only markers and aborted records are among them
- * @param lagMs age of the first of them; 0 when there is none
- * @param unstable records above the last stable offset, which wait for the end of a transaction
- * @param lost records that retention took before they were consumed
+ * @param committed the next offset to consume, or empty if none is committed
+ * @param log empty if the partition leader could not be queried
+ * @param lag the unconsumed offsets up to the last stable offset; 0 if they hold only markers and aborted records
+ * @param lagMs the age of the first unconsumed record, or 0 if there is none
+ * @param unstable the records above the last stable offset, which wait for a transaction to end
+ * @param lost the records that retention deleted before they were consumed
  */
 public record PartitionLag(
         TopicPartition partition,
@@ -27,7 +27,7 @@ public record PartitionLag(
         long unstable,
         long lost) {
 
-    /** The lag of a position in a log that was looked at afterwards. */
+    /** Computes the lag of a committed offset from log offsets that were fetched after it. */
     public static PartitionLag of(PositionView position, Optional<LogView> log, long nowMs) {
         Optional<Long> committed = position.committed().map(CommittedOffset::offset);
         Optional<Long> sinceCommitMs = position.committed().map(at -> Math.max(0, nowMs - at.commitTimestampMs()));

@@ -12,16 +12,16 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Tells a record that ends its consumers from an outage: its partition loses one owner after the other and stays where it is, while most of
- * the group goes on. Owned by whoever watches; remembers one owner for each partition that is behind.
+ * Distinguishes a poison pill from an outage: the partition loses successive owners at the same offset while most of
+ * the group makes progress. Owned by the monitor. Remembers one owner for each lagging partition.
  */
 final class PoisonSigns {
-    /** So many owners in a row that were lost at one position are no accident. */
+    /** The number of consecutive owners lost at one offset that indicates a poison pill. */
     private static final int OWNERS = 5;
 
     private final Map<TopicPartition, Sign> signs = new HashMap<>();
 
-    /** Who had a partition last, and how many owners it has lost where it is. */
+    /** A partition's last owner, and the number of owners that it has lost at this offset. */
     private record Sign(long offset, Optional<String> ownerId, int lost) {}
 
     GroupFinding of(GroupLag look) {

@@ -3,14 +3,14 @@ package io.millrace.coordinator.group.watch;
 import java.util.Optional;
 
 /**
- * How soon retention takes records that a group has not consumed in one partition. Owned by whoever watches; fed with one look
- * after the other.
+ * Predicts when retention will delete records that a group has not consumed in one partition. Owned by the monitor,
+ * which feeds it successive checks.
  *
- * <p>Time eats the margin by itself; size eats it as fast as records are produced, which is measured between the looks. A group
- * that catches up before that loses nothing.
+ * <p>The time margin shrinks with the clock. The size margin shrinks at the produce rate, which is measured between
+ * checks. A group that catches up first loses nothing.
  */
 final class RetentionForecast {
-    /** Weight of the newest measurement: a rate settles within some ten looks. */
+    /** The smoothing weight of the latest measurement. A rate converges within about ten checks. */
     private static final double WEIGHT = 0.2;
 
     private long lookedMs = -1;
@@ -19,7 +19,9 @@ final class RetentionForecast {
     private double bytesPerMs;
     private double lagPerMs;
 
-    /** Takes one look in and says when the first record will be lost, in milliseconds from then; empty when none will. */
+    /**
+     * Records one check and returns the milliseconds until the first record is lost, or empty if no loss is expected.
+     */
     Optional<Long> msUntilLoss(PartitionLag partition, long nowMs) {
         Optional<LogView.Unread> unread = partition.log().flatMap(LogView::unread);
         long records = partition.lag().orElse(0L);
@@ -53,7 +55,7 @@ final class RetentionForecast {
             lagPerMs = smooth(lagPerMs, (double) (nextLag - lag) / passedMs);
             if (spareBytes.isPresent() && nextSpareBytes.isPresent()) {
                 long eaten = spareBytes.get() - nextSpareBytes.get();
-                // The margin grows when the group comes to the next segment; that says nothing about production.
+                // The margin grows when the group reaches the next segment, which says nothing about the produce rate.
                 bytesPerMs = eaten < 0 ? bytesPerMs : smooth(bytesPerMs, (double) eaten / passedMs);
             }
         }

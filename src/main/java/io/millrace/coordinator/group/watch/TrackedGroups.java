@@ -15,7 +15,10 @@ import java.util.function.Consumer;
  */
 final class TrackedGroups {
 
-    /** A group without members evicts only groups that were active this much earlier, so that a crowd does not evict itself. */
+    /**
+     * An empty group evicts only groups that were last active this much earlier, which prevents thrashing among many
+     * similar groups.
+     */
     static final long EVICTION_MARGIN_MS = 600_000;
 
     /** The state for alerts costs as much as several partitions. */
