@@ -12,10 +12,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The appends of one produce request, answered together when the last of them is settled.
+ * The appends of one produce request, one slot each. The results are delivered together when the last slot completes.
  *
- * <p>Thread-safe because every slot is written by one owner only, and the count of open slots orders those writes before
- * the delivery. Invariant: each slot is settled exactly once.
+ * <p>Thread-safe because each slot is written by a single owner, and the count of open slots orders those writes before
+ * the delivery. Invariant: each slot is completed exactly once.
  */
 public final class AppendBatch implements Completion {
     private final Context context;
@@ -27,10 +27,10 @@ public final class AppendBatch implements Completion {
     private final Promise<List<AppendOutcome>> promise = Promise.promise();
 
     /**
-     * Makes a batch of unsettled slots.
+     * Creates a batch of open slots.
      *
-     * @param context where {@link #outcomes} completes
-     * @param deadlineNanos monotonic time after which acks=all gives up
+     * @param context the context on which {@link #outcomes} completes
+     * @param deadlineNanos the monotonic time at which acks=all times out
      */
     public AppendBatch(Context context, int size, short acks, long deadlineNanos) {
         this(context, size, acks, deadlineNanos, null);
@@ -46,7 +46,7 @@ public final class AppendBatch implements Completion {
         this.open = new AtomicInteger(size);
     }
 
-    /** As the constructor, for a request that belongs to a transaction. */
+    /** Creates a batch for a transactional request. */
     public static AppendBatch inTransaction(
             Context context, int size, short acks, long deadlineNanos, ProduceTransaction transaction) {
         return new AppendBatch(context, size, acks, deadlineNanos, transaction);
@@ -57,7 +57,7 @@ public final class AppendBatch implements Completion {
         return promise.future();
     }
 
-    /** Settles a slot that never reached an owner; called on {@link #context}. */
+    /** Fails a slot that never reached an owner. Called on {@link #context}. */
     public void refuse(int slot, Refusal refusal) {
         if (settle(slot, new AppendOutcome.Refused(refusal, -1))) {
             deliver();
@@ -68,7 +68,7 @@ public final class AppendBatch implements Completion {
         return acks;
     }
 
-    /** The transaction that transactional batches in this belong to; null for a request without one. */
+    /** Returns the request's transaction, or null if it is not transactional. */
     @Nullable
     ProduceTransaction transaction() {
         return transaction;

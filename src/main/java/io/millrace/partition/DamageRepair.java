@@ -13,9 +13,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a replica does about damaged records in its log: while others are in sync it leaves the in-sync set, and with it the
- * leadership; then it cuts its log where the damage begins and copies again what it cut. The last replica in sync keeps what it
- * has. Owned by the partition's context.
+ * Repairs a replica with corrupt records. If other replicas are in sync, it leaves the ISR, which also gives up
+ * leadership. It then truncates its log at the corruption and replicates the rest again. The last in-sync replica keeps
+ * its data. Owned by the partition's context.
  */
 final class DamageRepair {
     private static final Logger log = LoggerFactory.getLogger(DamageRepair.class);
@@ -29,7 +29,7 @@ final class DamageRepair {
 
     private long nextLookMs = Long.MIN_VALUE;
 
-    /** Damage that nothing could be done about, said once. */
+    /** Unrepairable corruption that has already been logged. */
     private Optional<Damage> lamented = Optional.empty();
 
     DamageRepair(PartitionLog partitionLog, ReplicaState state, IsrWithdrawal withdrawal, FollowerWriter following) {
@@ -39,15 +39,15 @@ final class DamageRepair {
         this.following = following;
     }
 
-    /** This replica leads from now on: others count on what it has, so it looks for its files first. */
+    /** Checks the log's files when this replica becomes leader, because the followers will rely on them. */
     void onLeading() {
         nextLookMs = Long.MIN_VALUE;
     }
 
     /**
-     * Looks for the files when that is due, and takes the next step, if there is damage.
+     * Checks the log's files if due, and takes the next repair step if there is corruption.
      *
-     * @return whether there was: then what this replica vouches for is to be published anew
+     * @return whether there was corruption, in which case the replica's acknowledged offset must be published again
      */
     boolean onTime(PartitionOwner owner) {
         if ((partitionLog.damage().filesAreInDoubt() || owner.nowMs() >= nextLookMs)

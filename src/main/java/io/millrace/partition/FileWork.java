@@ -4,17 +4,20 @@ import java.io.IOException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Tells from outside whether short pieces of work on files come to an end. Thread-safe because its counts are atomic. */
+/**
+ * Lets another thread detect whether short file operations are making progress. Thread-safe because its counters are
+ * atomic.
+ */
 final class FileWork {
     private final AtomicInteger underWay = new AtomicInteger();
     private final AtomicLong progress = new AtomicLong();
 
-    /** A few forces at most. */
+    /** An operation with at most a few fsyncs. */
     interface Piece<T> {
         T run() throws IOException;
     }
 
-    /** The same without a result. */
+    /** An operation without a result. */
     interface Deed {
         void run() throws IOException;
     }
@@ -36,7 +39,10 @@ final class FileWork {
         }
     }
 
-    /** Is the same as when it was asked last only if a piece is under way and none has ended since. */
+    /**
+     * Returns a progress counter. It is unchanged from the last call only if an operation is in progress and none has
+     * completed since.
+     */
     long progress() {
         return underWay.get() == 0 ? progress.incrementAndGet() : progress.get();
     }

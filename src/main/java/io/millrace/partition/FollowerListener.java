@@ -1,7 +1,10 @@
 package io.millrace.partition;
 
-/** Whoever fetches for the followers of this node. Thread-safe: called on the contexts of all owners; must not block. */
+/**
+ * Notifies the replica fetcher of changes to this broker's follower replicas. Called on the contexts of all owners, so
+ * it must be thread-safe and must not block.
+ */
 public interface FollowerListener {
-    /** {@link HostedPartition#followerPosition} is another one than before. */
+    /** Called when {@link HostedPartition#followerPosition} has changed. */
     void moved(HostedPartition partition);
 }

@@ -8,8 +8,8 @@ import io.millrace.replica.LeaderState;
 import java.util.Optional;
 
 /**
- * What a leader hears of its followers, and what follows from it: appends are acknowledged, changes of the in-sync set are
- * proposed. Owned by the partition's context.
+ * Tracks follower progress on the leader, acknowledges appends accordingly, and proposes ISR changes. Owned by the
+ * partition's context.
  */
 final class FollowerTracking {
     private final ReplicaState state;
@@ -24,7 +24,7 @@ final class FollowerTracking {
         this.isr = new IsrUpdates(partition);
     }
 
-    /** Takes a follower's acknowledgement of everything before {@code acknowledged}, and where its log starts. */
+    /** Records a follower's log start offset and that it has everything before {@code acknowledged}. */
     void onFetch(int followerId, long brokerEpoch, int leaderEpoch, long acknowledged, long logStart) {
         if (!state.open() || leaderEpoch != state.leaderEpoch()) {
             return;
@@ -40,7 +40,7 @@ final class FollowerTracking {
         }
     }
 
-    /** The node of a follower left the cluster. */
+    /** Called when a follower's broker has left the cluster. */
     void onLost(int followerId) {
         if (state.open()) {
             LeaderState leader = state.leader();
@@ -52,9 +52,9 @@ final class FollowerTracking {
     }
 
     /**
-     * Looks who lags and who is waited for in vain; {@link #propose} follows.
+     * Checks for lagging and unresponsive followers. Call {@link #propose} afterward.
      *
-     * @return whether the high watermark moved
+     * @return whether the high watermark advanced
      */
     boolean onTime() {
         if (!tracks() || !state.leader().onTime(assignment.owner().nowMs())) {
@@ -64,7 +64,7 @@ final class FollowerTracking {
         return true;
     }
 
-    /** Proposes the in-sync set that the leader has come to wish for, if it is another one. */
+    /** Proposes the leader's desired ISR if it differs from the current one. */
     void propose() {
         if (tracks()) {
             isr.propose(state.leader(), assignment.owner());
@@ -85,7 +85,7 @@ final class FollowerTracking {
         }
     }
 
-    /** Takes a newer registration of the term in which this node leads. */
+    /** Applies a newer registration within the leader epoch in which this broker leads. */
     void adopt(LeaderState leader, PartitionRegistration registration) {
         isr.logChange(leader.registration(), registration);
         if (leader.adopt(registration, assignment.owner().nowMs())) {

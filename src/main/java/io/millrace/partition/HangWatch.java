@@ -11,12 +11,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Notices that an owner does not get on, because a disk neither does what it has to nor says that it failed. What such an owner leads asks for
- * another leader, as soon as a follower as late as that would be out of the in-sync set: nobody could write there otherwise until the disk
- * answers, if it ever does. Of that, and of logs that are not opened or removed for as long, a listener is told.
+ * Detects partition owners that are stalled on disk I/O that neither completes nor fails. Once an owner has stalled for
+ * as long as a follower may lag before it leaves the ISR, the broker resigns leadership. The partitions would otherwise
+ * be unwritable until the disk responds, if it ever does. A listener is notified of such stalls, and of equally long
+ * stalls in opening or deleting logs.
  *
- * <p>Owned by the context that {@link #start} runs on: a thread that does nothing else, because everybody else here may come to wait for the
- * same disk.
+ * <p>Owned by the context that runs {@link #start}. That is a dedicated thread, because any other thread may block on
+ * the same disk.
  */
 final class HangWatch {
     private static final Logger log = LoggerFactory.getLogger(HangWatch.class);
@@ -35,7 +36,7 @@ final class HangWatch {
     private volatile Runnable whileHanging = () -> {};
     private volatile long timerId = -1;
 
-    /** @param patienceMs how long an owner may stand still */
+    /** @param patienceMs how long an owner may stall */
     HangWatch(Vertx vertx, PartitionVerticles verticles, PartitionDirectory directory, long patienceMs) {
         this.vertx = vertx;
         this.verticles = verticles;
@@ -52,12 +53,14 @@ final class HangWatch {
         vertx.cancelTimer(timerId);
     }
 
-    /** What is done to logs that no owner has. */
+    /** Returns the tracker for I/O on logs that have no owner. */
     FileWork hosting() {
         return hosting;
     }
 
-    /** Has {@code listener} called at each look that finds a disk hanging, on this watch's thread. Any thread. */
+    /**
+     * Registers a listener that is called on the watchdog's thread at each check that finds a stalled disk. Any thread.
+     */
     void whileHanging(Runnable listener) {
         whileHanging = listener;
     }
@@ -72,7 +75,7 @@ final class HangWatch {
         }
     }
 
-    /** Asks again each time that this long has passed: somebody may have come into the in-sync set. */
+    /** Resigns again after each further timeout, because another replica may have joined the ISR. */
     private int look(PartitionOwner owner) {
         int looks =
                 standstills.computeIfAbsent(owner, first -> new Standstill()).look(owner.progress());
@@ -83,8 +86,8 @@ final class HangWatch {
     }
 
     /**
-     * All that this node leads at once, also through owners that get on: they may come to that disk next, and after the first change of the
-     * metadata this node waits for the owner that hangs to hear of it.
+     * Resigns all of this broker's leaderships at once, including those of healthy owners. They may block on that disk
+     * next, and the first metadata change makes this broker wait for the stalled owner to apply it.
      */
     private void giveWay(boolean isFirst) {
         Set<TierKey> led = directory.all().stream()

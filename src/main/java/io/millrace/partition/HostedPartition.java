@@ -37,11 +37,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 
 /**
- * A partition of this node as everyone but its owner sees it: an inbox to write to, and what the owner has published to read.
+ * A partition on this broker as seen by every thread but its owner: an inbox for commands, and the state that the owner
+ * has published.
  *
- * <p>Thread-safe because the inbox is concurrent and the rest is published through volatile fields. The inbox belongs to the
- * partition and not to its owner, so commands keep their order when the owner changes. Invariant: a partition stands in the ready
- * queue of at most one owner, and only while {@link #scheduled} is true; whoever took it from there may touch the writer.
+ * <p>Thread-safe because the inbox is concurrent and all else is published through volatile fields. The inbox belongs
+ * to the partition rather than its owner, so commands keep their order when the owner changes. Invariant: a partition
+ * is in the ready queue of at most one owner, and only while {@link #scheduled} is true. Only the owner that dequeued
+ * it may access the writer.
  */
 public final class HostedPartition {
     private final PartitionLog log;
@@ -53,18 +55,18 @@ public final class HostedPartition {
     private final Traffic traffic = new Traffic();
     private final PartitionWriter writer;
 
-    /** Written by the owner that gives the partition away, before the next one can see it in its queue. */
+    /** Written by the previous owner before the partition appears in the next owner's queue. */
     private volatile PartitionOwner owner;
 
-    /** What is in the object store; empty for most. Written by whoever follows the images. */
+    /** The range in tiered storage; empty for most partitions. Written when a metadata image is applied. */
     private volatile Optional<TierMark> tier = Optional.empty();
 
     private final StoreHold storeHold = new StoreHold();
 
-    /** Written by whoever asks the tables' coordinators. */
+    /** Written by the task that queries the table coordinators. */
     private volatile TableMark table = TableMark.UNKNOWN;
 
-    /** How often something came from the object store that readers may wait for. */
+    /** Counts the completed reads from tiered storage, which fetches may be waiting for. */
     private final AtomicInteger arrivals = new AtomicInteger();
 
     private volatile PartitionSnapshot snapshot;
@@ -82,14 +84,17 @@ public final class HostedPartition {
         return log.topicPartition();
     }
 
-    /** Why this node may lead this partition no more without knowing it, being cut off from the majority; empty as a rule. Any thread. */
+    /**
+     * Returns an error if this broker is isolated from the quorum and may have lost leadership without knowing.
+     * Normally empty. Any thread.
+     */
     public Optional<Refusal> separated() {
         return owner.ports().separation().get();
     }
 
     /**
-     * Why this leader does not know where an epoch ends that is later than its own: cut off from the majority, it may have been followed by
-     * others. Empty as a rule. Any thread.
+     * Returns an error if this leader cannot tell where an epoch later than its own ends, because it is isolated from
+     * the quorum and may have been replaced. Normally empty. Any thread.
      */
     public Optional<Refusal> doubtAbout(int leaderEpoch) {
         return leaderEpoch > snapshot.leaderEpoch() ? owner.ports().separation().get() : Optional.empty();
@@ -99,27 +104,30 @@ public final class HostedPartition {
         return log.topicId();
     }
 
-    /** The log, for the methods that any thread may call. */
+    /** Returns the log. Callers may use only its <em>any thread</em> methods. */
     public PartitionLog log() {
         return log;
     }
 
-    /** What readers may see now. */
+    /** Returns the state that is currently visible to readers. */
     public PartitionSnapshot snapshot() {
         return snapshot;
     }
 
-    /** Where this node stands as a follower of the partition, or {@link FollowerPosition#NONE}. */
+    /** Returns this broker's follower state for the partition, or {@link FollowerPosition#NONE}. */
     public FollowerPosition followerPosition() {
         return followerPosition;
     }
 
-    /** What the disk of the partition does not do any more, as the part of a sentence; empty when it is well. Any thread. */
+    /**
+     * Describes the disk failure of this partition as a sentence fragment, or returns empty if the disk is healthy. Any
+     * thread.
+     */
     public Optional<String> diskTrouble() {
         return writer.diskTrouble();
     }
 
-    /** What of the partition is in the object store, as far as this node knows. */
+    /** Returns the partition's range in tiered storage, as known to this broker. */
     public Optional<TierMark> tier() {
         return tier;
     }
@@ -128,18 +136,21 @@ public final class HostedPartition {
         tier = now;
     }
 
-    /** Which files wait for a look at their copies. */
+    /** Returns the hold on segments whose uploads have yet to be verified. */
     public StoreHold storeHold() {
         return storeHold;
     }
 
-    /** The object store has the records before an offset, as far as they are in files here: those that waited for that go. */
+    /**
+     * Confirms that tiered storage has the local records before an offset, so that the segments held for this check can
+     * be deleted.
+     */
     public void seenInStore(long endOffset) {
         storeHold.seen(endOffset);
         command(PartitionWriter::applyRetention);
     }
 
-    /** How far the table has come that the topic may be as well. */
+    /** Returns the progress of the topic's table, if it has one. */
     public TableMark table() {
         return table;
     }
@@ -148,14 +159,15 @@ public final class HostedPartition {
         table = now;
     }
 
-    /** First offset that can be read, from files or from the object store. */
+    /** Returns the first readable offset, whether local or in tiered storage. */
     public long firstOffset() {
-        long local = snapshot.logStartOffset(); // Before the mark: files go only once the mark says so.
+        long local =
+                snapshot.logStartOffset(); // Read first: segments are deleted only after the tiered range covers them.
         Optional<TierMark> mark = tier;
-        return mark.isEmpty() ? local : mark.get().firstOffset(local); // Every fetch asks this.
+        return mark.isEmpty() ? local : mark.get().firstOffset(local); // On the path of every fetch.
     }
 
-    /** Something came from the object store: whoever waits reads again. */
+    /** Signals that data has arrived from tiered storage, so that waiting fetches read again. */
     public void arrived() {
         arrivals.incrementAndGet();
         if (fetches.any()) {
@@ -163,12 +175,12 @@ public final class HostedPartition {
         }
     }
 
-    /** Changes when something came from the object store. */
+    /** Returns a counter that changes whenever data arrives from tiered storage. */
     public int arrivals() {
         return arrivals.get();
     }
 
-    /** What went in and out since this node hosts the partition. */
+    /** Returns the traffic counters since this broker started hosting the partition. */
     public Traffic traffic() {
         return traffic;
     }
@@ -178,8 +190,8 @@ public final class HostedPartition {
     }
 
     /**
-     * Queues an append without waking the owner, so that the appends of one request arrive together: the caller follows up with
-     * {@link PartitionVerticles#wakeOwners}.
+     * Queues an append without waking the owner, so that the appends of one request arrive together. The caller must
+     * then call {@link PartitionVerticles#wakeOwners}.
      */
     public void append(AppendBatch batch, int slot, ByteBuffer records) {
         int sizeBytes = records.remaining();
@@ -196,7 +208,10 @@ public final class HostedPartition {
         enqueue(new QueuedAppend(batch, slot, records, sizeBytes, budget, AppendOrigin.CLIENT, QueuedAppend.ANY_EPOCH));
     }
 
-    /** Refuses records of a client instead of {@link #append}, and remembers that for the batches that are on their way behind them. */
+    /**
+     * Rejects a client's records instead of calling {@link #append}, and remembers the rejection for the producer's
+     * subsequent in-flight batches.
+     */
     public void refuse(AppendBatch batch, int slot, ByteBuffer records, Refusal refusal) {
         turnedAway.refused(records, records.position(), refusal);
         batch.refuse(slot, refusal);
@@ -207,11 +222,11 @@ public final class HostedPartition {
     }
 
     /**
-     * Appends a batch of the coordinator whose log this is, with acks=all; answers on {@code caller}. Not bounded by the queue:
-     * a coordinator has one append on its way at a time.
+     * Appends a batch of the coordinator that uses this log, with acks=all. Completes on {@code caller}. Exempt from
+     * the queue limit, because a coordinator has only one append in flight.
      *
-     * @param leaderEpoch term in which the coordinator loaded its state; in any other one nothing is appended
-     * @param deadlineNanos monotonic time after which the acknowledgement is not waited for any more
+     * @param leaderEpoch the epoch in which the coordinator loaded its state; nothing is appended in any other
+     * @param deadlineNanos the monotonic time at which waiting for the acknowledgment times out
      */
     public Future<AppendOutcome> appendOfCoordinator(
             Context caller, ByteBuffer records, int leaderEpoch, long deadlineNanos) {
@@ -219,8 +234,8 @@ public final class HostedPartition {
     }
 
     /**
-     * Appends the end of a transaction with acks=all; answers on {@code caller}. Not bounded by the queue: a marker is small,
-     * and refusing it would keep readers waiting.
+     * Appends a transaction marker with acks=all. Completes on {@code caller}. Exempt from the queue limit, because a
+     * marker is small and rejecting it would block consumers.
      *
      * @param bumped whether its producer epoch is above that of the transaction's records
      */
@@ -239,22 +254,28 @@ public final class HostedPartition {
         return batch.outcomes().map(outcomes -> outcomes.get(0));
     }
 
-    /** Brings the answer to a question of a {@link TransactionVerifier}: why the partition does not belong, if it does not. */
+    /**
+     * Delivers the result of a {@link TransactionVerifier} request. {@code refusal} is present if the partition is not
+     * part of the transaction.
+     */
     public void verified(VerificationRequest verification, Optional<Refusal> refusal) {
         command(writer -> writer.verified(verification, refusal));
     }
 
-    /** What is known of the producers that wrote here; answers on {@code caller}. */
+    /** Returns the partition's active producers. Completes on {@code caller}. */
     public Future<Outcome<List<ActiveProducer>>> activeProducers(Context caller) {
         return call(caller, PartitionWriter::activeProducers);
     }
 
-    /** The followers of which one leads next; empty when this node does not lead in that term. Answers on {@code caller}. */
+    /**
+     * Returns the followers that could become the next leader, or empty if this broker does not lead in that epoch.
+     * Completes on {@code caller}.
+     */
     public Future<Optional<List<Integer>>> possibleSuccessors(Context caller, int leaderEpoch) {
         return call(caller, writer -> writer.possibleSuccessors(leaderEpoch));
     }
 
-    /** Has what is appended but not on disk flushed at once, because a reader has seen everything before it. */
+    /** Requests an immediate flush, because a consumer has read everything that is already flushed. */
     public void flushSoon() {
         if (log.config().flushBeforeAck()
                 && log.flushedEnd().offset() < log.logEnd().offset()) {
@@ -264,8 +285,8 @@ public final class HostedPartition {
     }
 
     /**
-     * Moves the log start up to {@code beforeOffset}, or to the high watermark for -1. Answers on {@code caller}, with the first offset
-     * that is left on any in-sync replica, when they have all followed.
+     * Advances the log start offset to {@code beforeOffset}, or to the high watermark for -1. Completes on {@code
+     * caller} once all in-sync replicas have done the same, with the lowest log start offset among them.
      */
     public Future<Outcome<Long>> deleteRecords(Context caller, long beforeOffset, int timeoutMs) {
         Promise<Outcome<Long>> answer = ((ContextInternal) caller).promise();
@@ -276,9 +297,11 @@ public final class HostedPartition {
     // ---- replication
 
     /**
-     * Gives a follower what its leader said; the caller follows up with {@link PartitionVerticles#wakeOwners}.
+     * Passes the leader's fetch response to a follower. The caller must then call {@link
+     * PartitionVerticles#wakeOwners}.
      *
-     * @return on {@code caller}, once applied: false when it was about another term or another end of the log
+     * @return completes on {@code caller} once applied; false if the response was for another leader epoch or log end
+     *     offset
      */
     public Future<Outcome<Boolean>> follow(Context caller, LeaderAnswer answer) {
         OwnerCall<Outcome<Boolean>> call = new OwnerCall<>(caller, answer.sizeBytes(), writer -> writer.follow(answer));
@@ -287,27 +310,32 @@ public final class HostedPartition {
     }
 
     /**
-     * Tells the leader that a follower has everything before {@code acknowledged}, after a check that its log does not diverge, and
-     * where that log starts (-1 when it does not tell); the caller follows up with {@link PartitionVerticles#wakeOwners}.
+     * Reports to the leader that a follower has everything before {@code acknowledged}, along with its log start offset
+     * (-1 if not reported). The follower's log must already have been checked for divergence. The caller must then call
+     * {@link PartitionVerticles#wakeOwners}.
      */
     public void onFollowerFetch(int followerId, long brokerEpoch, int leaderEpoch, long acknowledged, long logStart) {
         enqueue(writer -> writer.onFollowerFetch(followerId, brokerEpoch, leaderEpoch, acknowledged, logStart));
     }
 
-    /** Tells the leader that the node of a follower left the cluster. */
+    /** Notifies the leader that a follower's broker has left the cluster. */
     public void onFollowerLost(int followerId) {
         command(writer -> writer.onFollowerLost(followerId));
     }
 
-    /** As the leader of a mirror: where its log ends; empty when this node does not mirror it now. Answers on {@code caller}. */
+    /**
+     * Returns the log end of a mirror partition's leader, or empty if this broker is not mirroring it. Completes on
+     * {@code caller}.
+     */
     public Future<Optional<FetchPoint>> mirrorPoint(Context caller) {
         return call(caller, PartitionWriter::mirrorPoint);
     }
 
     /**
-     * Gives the leader of a mirror what the source said.
+     * Passes the source cluster's fetch response to the leader of a mirror partition.
      *
-     * @return on {@code caller}, once applied: false when it was about another term or another end of the log
+     * @return completes on {@code caller} once applied; false if the response was for another leader epoch or log end
+     *     offset
      */
     public Future<Outcome<Boolean>> mirror(Context caller, LeaderAnswer answer) {
         OwnerCall<Outcome<Boolean>> call = new OwnerCall<>(caller, answer.sizeBytes(), writer -> writer.mirror(answer));
@@ -322,7 +350,7 @@ public final class HostedPartition {
         owner.wake();
     }
 
-    // ---- terms and configs
+    // ---- leader epochs and configs
 
     Future<Boolean> begin(Context caller, Term term) {
         return call(caller, writer -> writer.begin(term));
@@ -332,19 +360,19 @@ public final class HostedPartition {
         return call(caller, writer -> writer.updateConfig(config));
     }
 
-    /** Ends the service of this partition for good; nothing is appended any more when this completes. */
+    /** Stops serving this partition permanently. Nothing is appended after this completes. */
     Future<Boolean> retire(Context caller, Refusal reason) {
         return call(caller, writer -> writer.retire(reason));
     }
 
-    /** Makes the owner take the partition on, and flush what a restart found unflushed. */
+    /** Attaches the partition to its owner, which flushes any data that was found unflushed at startup. */
     Future<Boolean> attach(Context caller) {
         return call(caller, writer -> true);
     }
 
     /**
-     * Makes the present owner hand this partition over as soon as no flush of it is under way. Commands wait meanwhile; the one
-     * queued behind the order is answered by the new owner, and with it the returned future.
+     * Makes the current owner hand this partition over as soon as no flush of it is in flight. Commands wait in the
+     * meantime. The new owner runs the command queued after the handover, which completes the returned future.
      */
     Future<Boolean> moveTo(Context caller, PartitionOwner target) {
         enqueue(writer -> writer.assignment().moveTo(target));
@@ -359,7 +387,7 @@ public final class HostedPartition {
         return call(caller, writer -> writer.installCompacted(cleaned));
     }
 
-    /** Goes over to the copy of the log; false when too much of it is still to be copied. */
+    /** Switches to the future replica. The result is false if too much remains to be copied. */
     public Future<Outcome<Boolean>> relocate(Context caller, LogMoves moves, FutureReplica copy) {
         return call(caller, writer -> writer.relocate(moves, copy));
     }
@@ -382,7 +410,7 @@ public final class HostedPartition {
         return owner;
     }
 
-    /** For the owner, while this partition is taken from its ready queue. */
+    /** Only for the owner, while it has this partition dequeued from its ready queue. */
     PartitionWriter writer() {
         return writer;
     }
@@ -405,7 +433,7 @@ public final class HostedPartition {
         return bytes;
     }
 
-    /** Gives the partition back after a drain; commands that came meanwhile or were left queue it again. */
+    /** Releases the partition after a drain, and requeues it if commands remain or have arrived since. */
     void rest() {
         scheduled.set(false);
         if (!inbox.isEmpty() && scheduled.compareAndSet(false, true)) {
@@ -413,7 +441,7 @@ public final class HostedPartition {
         }
     }
 
-    /** Gives the partition, inbox and all, to another owner. */
+    /** Transfers the partition and its inbox to another owner. */
     void handOver(PartitionOwner target) {
         owner = target;
         target.ready(this);

@@ -8,13 +8,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What differs between two images for a node that hosts partitions. Immutable.
+ * The difference between two metadata images, as it affects hosted partitions. Immutable.
  *
- * @param removed topics that are gone
- * @param changed topics that are new, or whose registration or effective config may differ
+ * @param removed the deleted topics
+ * @param changed the topics that are new, or whose registration or effective config may differ
  */
 public record ImageDiff(List<TopicId> removed, List<TopicRegistration> changed) {
-    /** Compares two images; they share what did not change, which makes equal registrations cheap to recognise. */
+    /** Compares two images. They share unchanged objects, so equal registrations are cheap to detect. */
     public static ImageDiff between(ClusterImage previous, ClusterImage current) {
         boolean allConfigsChanged = !previous.dynamicConfigs()
                 .brokers()
@@ -31,14 +31,14 @@ public record ImageDiff(List<TopicId> removed, List<TopicRegistration> changed) 
         return new ImageDiff(removed, List.copyOf(changed));
     }
 
-    /** Partitions of a topic that have a replica on a node. */
+    /** Returns the partitions of a topic that have a replica on a broker. */
     static List<PartitionRegistration> onNode(TopicRegistration topic, int nodeId) {
         return topic.partitions().stream()
                 .filter(registration -> registration.replicas().contains(nodeId))
                 .toList();
     }
 
-    /** Whether a topic's partition has its replicas on other nodes only. */
+    /** Returns whether all replicas of a partition are on other brokers. */
     static boolean leftNode(TopicRegistration topic, int partition, int nodeId) {
         return partition < topic.partitions().size()
                 && !topic.partitions().get(partition).replicas().contains(nodeId);

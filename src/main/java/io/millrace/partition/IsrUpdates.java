@@ -9,8 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Carries a leader's wishes for its in-sync set to the cluster and the outcomes back to the partition's owner, whoever that is by
- * then. Owned by the partition's context.
+ * Submits a leader's ISR change requests and routes each result to the partition's owner at that time. Owned by the
+ * partition's context.
  */
 final class IsrUpdates {
     private static final Logger log = LoggerFactory.getLogger(IsrUpdates.class);

@@ -7,9 +7,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The way of a replica out of the in-sync set when its disk does not take writes any more, or has lost records: a leader in such
- * a state keeps everybody from writing or reading while others could lead, and a follower keeps them from having their records acknowledged. Owned by the partition's context. At most one request
- * is under way; one that failed, or that nobody was left to take over from, is tried again as long as the reason lasts.
+ * Removes a replica from the ISR when its disk rejects writes or has lost records. Such a leader blocks all reads or
+ * writes although another replica could lead, and such a follower blocks acknowledgments.
+ *
+ * <p>Owned by the partition's context. At most one request is in flight. A request that failed, or that found no
+ * replica to take over, is retried while the cause persists.
  */
 final class IsrWithdrawal {
     private static final Logger log = LoggerFactory.getLogger(IsrWithdrawal.class);
@@ -28,8 +30,9 @@ final class IsrWithdrawal {
     }
 
     /**
-     * Leaves when writes have failed for a while; called from time to time while this replica is in sync. A full disk may take a probe or a
-     * small record now and then: only one that has taken everything for as long counts as well again.
+     * Leaves the ISR once writes have failed for some time. Called periodically while this replica is in sync. A full
+     * disk may accept an occasional probe or small record, so it counts as healthy again only after an equally long
+     * period without failures.
      */
     void look(PartitionOwner owner) {
         Optional<String> failing = health.failing();
@@ -48,7 +51,7 @@ final class IsrWithdrawal {
         ask(owner, failing.get());
     }
 
-    /** Leaves at once, for a reason that does not pass by itself. */
+    /** Leaves the ISR immediately, for a permanent failure. */
     void leave(PartitionOwner owner, String why) {
         if (!underWay && owner.nowMs() >= quietUntilMs) {
             quietUntilMs = owner.nowMs() + PATIENCE_MS;
@@ -68,6 +71,7 @@ final class IsrWithdrawal {
 
     void onAnswered() {
         underWay = false;
-        failingSinceMs = Long.MAX_VALUE; // In vain, perhaps: others may be in sync when the patience has run out again.
+        failingSinceMs =
+                Long.MAX_VALUE; // The request may have had no effect. Others may be in sync by the next timeout.
     }
 }

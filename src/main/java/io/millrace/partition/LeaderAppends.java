@@ -18,14 +18,14 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /**
- * Appends of clients to the log of a leader: admitted, written, and answered at once or when the in-sync replicas have them.
- * Owned by the partition's context. Invariant: every append is settled exactly once.
+ * Handles client appends on the leader: admits them, writes them, and completes them either immediately or once the ISR
+ * has them. Owned by the partition's context. Invariant: every append is completed exactly once.
  */
 final class LeaderAppends {
-    /** The end of a log that has none of its records any more. */
+    /** Stands for the end offset of a log that has lost all of its records. */
     private static final long NOTHING = -1;
 
-    /** What was on its way when a write failed has come by then. */
+    /** The time after a failed write by which all batches that were then in flight have arrived. */
     private static final long GAP_MS = 30_000;
 
     private final PartitionLog log;
@@ -40,9 +40,7 @@ final class LeaderAppends {
     private final PendingAppends pending = new PendingAppends();
     private long writeFailedAtMs = -GAP_MS;
 
-    /**
-     * @param goOffline stops the service of the partition because of a bug, and says so
-     */
+    /** @param goOffline takes the partition offline after a bug, and returns the error to report */
     LeaderAppends(
             HostedPartition partition,
             ReplicaState state,
@@ -80,15 +78,15 @@ final class LeaderAppends {
     }
 
     /**
-     * A transaction of this cluster has nothing in a mirror, since its records were refused; its coordinator wants to hear that it has
-     * ended here nevertheless.
+     * A local transaction has no records in a mirror partition, because they were rejected. Its coordinator still needs
+     * the marker to succeed.
      */
     private AppendOutcome endedAtTheSource() {
         long last = log.logEnd().offset() - 1;
         return new AppendOutcome.Duplicate(last, last, RecordBatch.NO_TIMESTAMP, log.logStartOffset());
     }
 
-    /** What the append is answered after: the producer's acks, or the topic's {@code acks.min} where that is more. */
+    /** Returns the effective acks: the producer's, or the topic's {@code acks.min} if that is stronger. */
     private short acks(QueuedAppend append) {
         short asked = append.batch().acks();
         short least = log.config().acksMin();
@@ -110,7 +108,7 @@ final class LeaderAppends {
         return passage == TransactionGate.Passage.OPEN;
     }
 
-    /** Takes the coordinator's word on a transaction, and goes on with the appends that waited for it. */
+    /** Applies the coordinator's verification result and resumes the appends that were waiting for it. */
     void verified(VerificationRequest verification, Optional<Refusal> refusal) {
         for (QueuedAppend append : gate.onAnswer(verification, refusal)) {
             Optional<Refusal> closed = refusal.isPresent() ? refusal : admit(append, acks(append));
@@ -162,7 +160,7 @@ final class LeaderAppends {
                 : state.leader().admit(acks, log.config().minInsyncReplicas());
     }
 
-    /** Why the replicas that must be waited for can neither answer nor be left out now. */
+    /** Returns an error if the required replicas can neither respond nor be removed from the ISR at present. */
     private Optional<Refusal> separation() {
         return state.leader().registration().isr().size() > 1
                 ? assignment.owner().ports().separation().get()
@@ -197,13 +195,14 @@ final class LeaderAppends {
             return refused(health.writeFailed(failure));
         } catch (RuntimeException | VirtualMachineError broken) {
             return refused(
-                    goOffline.apply(broken)); // Also without memory: nobody would ever answer what is queued here.
+                    goOffline.apply(broken)); // Also on OutOfMemoryError, or the queued appends would never complete.
         }
     }
 
     /**
-     * Whether a batch passes for the retry of one that was mirrored from another cluster. Both clusters may have issued the same producer ID
-     * before they were linked, so the match proves nothing, and an acknowledgement would lose the batch.
+     * Returns whether a batch looks like a retry of one that was mirrored from another cluster. Both clusters may have
+     * issued the same producer ID before they were linked, so the match proves nothing, and an acknowledgment would
+     * lose the batch.
      */
     private boolean repeatsMirroredBatch(AppendOutcome outcome) {
         int lastMirroredEpoch = MirrorTopic.lastMirroredEpoch(state.leaderEpoch());
@@ -215,7 +214,10 @@ final class LeaderAppends {
                 && log.epochOf(original).orElse(0) <= lastMirroredEpoch;
     }
 
-    /** Batches that were on their way behind one that was not taken are out of order through no fault of their producer: {@link TurnedAway}. */
+    /**
+     * Handles batches that are out of order only because an earlier in-flight batch was rejected; see {@link
+     * TurnedAway}.
+     */
     private AppendOutcome behindGap(QueuedAppend append, AppendOutcome.Refused refused) {
         if (refused.refusal().reason() != Refusal.Reason.OUT_OF_ORDER_SEQUENCE) {
             return refused;
@@ -228,7 +230,7 @@ final class LeaderAppends {
                 : refused;
     }
 
-    /** @param reason one for which all clients send a batch again as it is */
+    /** @param reason an error after which all clients retry the batch unchanged */
     private AppendOutcome comesAgain(Refusal.Reason reason, String what) {
         return refused(new Refusal(
                 reason, log.topicPartition() + ": a batch before this one " + what + ", and has to come again first"));
@@ -243,24 +245,27 @@ final class LeaderAppends {
         assignment.owner().expireAt(append.batch().deadlineNanos());
     }
 
-    /** Answers the appends that the high watermark has reached. */
+    /** Completes the appends that the high watermark has reached. */
     void acknowledge() {
         pending.onHighWatermark(state.highWatermark(), acknowledgement(), assignment.owner());
     }
 
-    /** What becomes of an outcome when the high watermark reaches it: itself, unless too few replicas are in sync by then. */
+    /**
+     * Returns the mapping applied to a result when the high watermark reaches it: the identity, unless the ISR has
+     * become too small.
+     */
     private UnaryOperator<AppendOutcome> acknowledgement() {
         Optional<Refusal> tooFew =
                 state.leader().admitAcknowledgement(log.config().minInsyncReplicas());
         return tooFew.isEmpty() ? UnaryOperator.identity() : outcome -> refused(tooFew.get());
     }
 
-    /** Whether some append waits for the in-sync replicas. */
+    /** Returns whether any append is waiting for the ISR. */
     boolean waiting() {
         return !pending.isEmpty();
     }
 
-    /** Answers the parked appends whose time is over; returns the earliest deadline that is left. */
+    /** Times out the expired pending appends and returns the earliest remaining deadline. */
     OptionalLong expire(long nowNanos) {
         return pending.expire(nowNanos, written -> timedOut(), assignment.owner());
     }
@@ -274,8 +279,8 @@ final class LeaderAppends {
     }
 
     /**
-     * Refuses the parked appends while this node is separated from the majority: they may be acknowledged by another leader, and
-     * whoever waits here for its timeout finds that one so much later.
+     * Fails the pending appends while this broker is isolated from the quorum. Another leader may be able to
+     * acknowledge them, and waiting for the timeout would only delay the producer's failover.
      */
     void failSeparated() {
         if (waiting() && state.open()) {
@@ -284,15 +289,18 @@ final class LeaderAppends {
     }
 
     /**
-     * Has producers look for another leader, which knows their batches again if it has them. Whoever sends records without a
-     * producer id would have them twice: such an append waits on for what becomes of it.
+     * Fails pending appends so that producers retry on the new leader, which deduplicates the batches that it already
+     * has. Appends without a producer ID would be duplicated, so they keep waiting for their outcome.
      */
     void sendAway(Refusal reason) {
         pending.failRepeatable(refused(reason), assignment.owner());
         gate.clear().forEach(append -> settle(append, refused(reason)));
     }
 
-    /** As a follower by now, whose log has become more like the leader's: answers what was left of the time as leader. */
+    /**
+     * Completes the appends left from this replica's time as leader, after it has applied a fetch response as a
+     * follower.
+     */
     void onFollowed(LeaderAnswer answer) {
         if (!waiting()) {
             return;
@@ -304,12 +312,12 @@ final class LeaderAppends {
         }
     }
 
-    /** As a follower: the log was cut, and nobody knows whether the leader has what was above its end. */
+    /** Fails the appends that a follower truncated, because it is unknown whether the leader has them. */
     void onCut(long logEnd) {
         state.closed().ifPresent(reason -> pending.failAbove(logEnd, refused(reason), assignment.owner()));
     }
 
-    /** Refuses all parked appends, because the high watermark will not reach them soon. */
+    /** Fails all pending appends, because the high watermark will not reach them soon. */
     void failAll(Refusal reason) {
         pending.failAll(refused(reason), assignment.owner());
         gate.clear().forEach(append -> settle(append, refused(reason)));

@@ -18,8 +18,10 @@ import java.util.OptionalLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps a partition's log from growing for ever: deletion on demand, retention, the owner's steps of compaction. Owned by the
- * partition's context. */
+/**
+ * Bounds the size of a partition's log: DeleteRecords, retention, and the owner's steps of compaction. Owned by the
+ * partition's context.
+ */
 final class LogCleanup {
     private static final Logger log = LoggerFactory.getLogger(LogCleanup.class);
 
@@ -32,7 +34,9 @@ final class LogCleanup {
         this.health = health;
     }
 
-    /** Moves the log start up to {@code beforeOffset}, or to the high watermark for -1; returns that offset. */
+    /**
+     * Advances the log start offset to {@code beforeOffset}, or to the high watermark for -1, and returns that offset.
+     */
     Outcome<Long> deleteRecords(long beforeOffset, long highWatermark) {
         if (!partitionLog.config().cleanupDelete()) {
             return Outcome.refused(
@@ -56,9 +60,9 @@ final class LogCleanup {
     }
 
     /**
-     * Deletes what retention says is over; a failure leaves the segments for the next round.
+     * Deletes the segments that retention has expired. After a failure they remain until the next round.
      *
-     * @param mark how far the table has come that the topic is as well, if it is one
+     * @param mark the progress of the topic's table, if it has one
      */
     void applyRetention(long highWatermark, Optional<TierMark> tier, StoreHold storeHold, TableMark mark) {
         long storeEnd = tier.map(TierMark::endOffset).orElse(0L);
@@ -84,8 +88,8 @@ final class LogCleanup {
     }
 
     /**
-     * Where the copies in the object store end. When no more are made, the rest of the log goes as if there were none, but not before what is
-     * older.
+     * Returns the end offset of the data in tiered storage. If uploads are disabled, local retention ignores tiering,
+     * but only once the older remote data is gone.
      */
     private long copiedEnd(Optional<TierMark> tier) {
         boolean nothingOlder = tier.isEmpty() || tier.get().isEmpty();
@@ -96,7 +100,7 @@ final class LogCleanup {
                         .orElse(0L);
     }
 
-    /** Makes the log's file as short as it can be, when it is not busy any more. */
+    /** Releases the preallocated space of a log that is no longer busy. */
     void giveSpaceBack() {
         try {
             partitionLog.giveSpaceBack();
@@ -109,7 +113,7 @@ final class LogCleanup {
         }
     }
 
-    /** What to compact now, if anything; see {@code Compaction} for the other steps. */
+    /** Returns the plan for the next compaction, if one is due. See {@code Compaction} for the other steps. */
     Optional<CleaningPlan> planCompaction(OptionalLong checkpoint, LogPosition lastStable, long nowMs) {
         try {
             partitionLog.rollForCompaction();
@@ -120,7 +124,7 @@ final class LogCleanup {
         }
     }
 
-    /** Puts compacted segments in place; returns whether all of them are. */
+    /** Swaps in the cleaned segments and returns whether all were installed. */
     boolean installCompacted(LogCleaner.Cleaned cleaned) {
         try {
             return LogCleaner.install(partitionLog, cleaned);

@@ -17,15 +17,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes the log of a mirror like that at its source, while this node leads it: to the source it is a follower, to its own followers the
- * leader. Owned by the partition's context.
+ * Replicates the source cluster's log into a mirror partition that this broker leads. The replica acts as a follower of
+ * the source and as the leader of its own followers. Owned by the partition's context.
  *
- * <p>Invariant: offsets and leader epochs in the log are the source's.
+ * <p>Invariant: the offsets and leader epochs in the log are those of the source.
  */
 final class MirrorWriter {
     private static final Logger LOG = LoggerFactory.getLogger(MirrorWriter.class);
 
-    /** Name of the files with what only this cluster had. */
+    /** The name prefix of files that hold records that only this cluster had. */
     private static final String UNMIRRORED = "unmirrored";
 
     private final PartitionLog log;
@@ -40,14 +40,17 @@ final class MirrorWriter {
         this.following = following;
     }
 
-    /** Where this log ends, as the source is asked what comes next; empty when this node does not mirror the partition now. */
+    /**
+     * Returns the log end to send in the next fetch from the source, or empty if this broker is not mirroring the
+     * partition.
+     */
     Optional<FetchPoint> point() {
         return state.mirroring()
                 ? Optional.of(asFollower(state.highWatermark()).fetchPoint(following.lastEpoch()))
                 : Optional.empty();
     }
 
-    /** Applies what the source said; false when it is about another term or another end of this log. */
+    /** Applies the source's fetch response. The result is false if it is for another leader epoch or log end offset. */
     Outcome<Boolean> apply(LeaderAnswer answer, long nowMs) {
         if (!state.mirroring()) {
             return Outcome.done(false);
@@ -75,7 +78,10 @@ final class MirrorWriter {
         return applied;
     }
 
-    /** What the source never had is this cluster's alone: it is kept in a file before it is cut. */
+    /**
+     * Saves the records that the source never had to a file before they are truncated, because only this cluster has
+     * them.
+     */
     private Optional<Refusal> keepTail(long cut) {
         long end = log.logEnd().offset();
         if (cut >= end) {
@@ -99,13 +105,13 @@ final class MirrorWriter {
         }
     }
 
-    /** This replica as the source's follower, with what is committed below an offset. */
+    /** Returns this replica's state as a follower of the source, with the given high watermark. */
     private FollowerState asFollower(long committed) {
         long end = log.logEnd().offset();
         return new FollowerState(state.leaderEpoch(), Math.min(Math.min(committed, state.highWatermark()), end), end);
     }
 
-    /** What is committed at the source is committed here when the own replicas have it. */
+    /** Drops the source's high watermark: records are committed here only once this cluster's replicas have them. */
     private static LeaderAnswer withinOurs(LeaderAnswer answer) {
         return answer instanceof LeaderAnswer.Records records
                 ? new LeaderAnswer.Records(records.point(), 0, records.logStartOffset(), records.records())

@@ -4,8 +4,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The owner that a partition is attached to, and the one it is about to move to. Owned by the partition's context, and handed
- * from owner to owner with the partition.
+ * A partition's current owner, and the owner it is about to move to. Owned by the partition's context and transferred
+ * with the partition.
  */
 final class OwnerAssignment {
     /** Null while the partition is between two owners. */
@@ -33,7 +33,7 @@ final class OwnerAssignment {
         return movingTo != null;
     }
 
-    /** Detaches from the present owner; the caller hands the partition to the returned one. */
+    /** Detaches from the current owner and returns the next one, to which the caller hands the partition. */
     PartitionOwner detach() {
         PartitionOwner target = Objects.requireNonNull(movingTo, "not moving");
         movingTo = null;

@@ -7,9 +7,10 @@ import io.vertx.core.Promise;
 import java.util.function.Function;
 
 /**
- * A question or order to a partition's owner whose answer goes back to the context that asked.
+ * A call to a partition's owner whose result is delivered on the calling context.
  *
- * <p>Handed over twice, with the hops between: filled in by the owner, read by the asking context.
+ * <p>The object changes threads twice, ordered by the context hops: the owner sets the result, and the calling context
+ * reads it.
  */
 final class OwnerCall<T> implements PartitionCommand, Completion {
     private final Context context;
@@ -18,7 +19,7 @@ final class OwnerCall<T> implements PartitionCommand, Completion {
     private final Promise<T> promise = Promise.promise();
     private Future<T> answer = Future.failedFuture("the owner has not run this call yet");
 
-    /** Makes a call that brings {@code sizeBytes} of records with it. */
+    /** Creates a call that carries {@code sizeBytes} of records. */
     OwnerCall(Context context, int sizeBytes, Function<PartitionWriter, T> work) {
         this.context = context;
         this.work = work;

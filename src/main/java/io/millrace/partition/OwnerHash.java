@@ -3,8 +3,8 @@ package io.millrace.partition;
 import io.millrace.common.TopicId;
 
 /**
- * Spreads partitions evenly over owners so that one more owner takes its share from the others and nothing else moves (the jump
- * consistent hash of Lamping and Veach). Pure.
+ * Assigns partitions evenly to owners with jump consistent hashing (Lamping and Veach), so that adding an owner moves
+ * only that owner's share. Pure.
  */
 final class OwnerHash {
     private OwnerHash() {}

@@ -1,11 +1,11 @@
 package io.millrace.partition;
 
-/** One piece of work for a partition's owner. */
+/** A unit of work for a partition's owner. */
 interface PartitionCommand {
     /** Runs on the owner's context. */
     void run(PartitionWriter writer);
 
-    /** Record bytes it brings, by which a turn is bounded. */
+    /** Returns the record bytes that the command carries, which count toward the limit of a duty cycle. */
     default int sizeBytes() {
         return 0;
     }

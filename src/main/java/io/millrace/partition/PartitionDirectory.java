@@ -9,10 +9,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which partitions this node hosts.
+ * The registry of the partitions that this broker hosts.
  *
- * <p>Thread-safe because the map is concurrent and its arrays are replaced, never changed: a look-up takes no lock and
- * allocates no key. Invariant: the slot of a partition holds that partition or nothing.
+ * <p>Thread-safe because the map is concurrent and its arrays are copy-on-write. A lookup takes no lock and allocates
+ * no key. Invariant: a partition's slot holds that partition or nothing.
  */
 public final class PartitionDirectory {
     private final ConcurrentHashMap<TopicId, @Nullable HostedPartition[]> byTopic = new ConcurrentHashMap<>();
@@ -52,7 +52,7 @@ public final class PartitionDirectory {
         return found;
     }
 
-    /** Publishes partitions of one topic together, so that a thousand of them copy the slots once. */
+    /** Publishes several partitions of one topic together, so that the array is copied only once. */
     void add(TopicId topicId, List<HostedPartition> added) {
         int length = added.stream()
                         .mapToInt(hosted -> hosted.topicPartition().partition())
@@ -70,7 +70,7 @@ public final class PartitionDirectory {
         });
     }
 
-    /** Takes one partition of a topic out. */
+    /** Removes one partition of a topic. */
     void remove(TopicId topicId, int partition) {
         byTopic.computeIfPresent(topicId, (id, slots) -> {
             @Nullable HostedPartition[] copy = slots.clone();

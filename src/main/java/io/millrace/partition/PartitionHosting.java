@@ -30,18 +30,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes this node host what the cluster's image says: opens and creates logs, hands them to their owners, follows configs and
- * terms of leadership, removes what is gone.
+ * Reconciles this broker's partitions with the metadata image: opens and creates logs, hands them to their owners,
+ * applies config and leadership changes, and removes deleted replicas.
  *
- * <p>Owned by the context that made it; images are acted on one after the other. Files are opened on a worker of its own and
- * only then handed to their owners, so that a thousand new partitions cost an owner one turn.
+ * <p>Owned by the context that created it; images are applied sequentially. Files are opened on a dedicated worker
+ * before they are handed over, so that a thousand new partitions cost an owner one duty cycle.
  */
 public final class PartitionHosting implements ImageListener {
     private static final Logger log = LoggerFactory.getLogger(PartitionHosting.class);
 
     private static final long RETRY_OPEN_MS = 10_000;
 
-    /** A new log costs a few forced files, which wait for the disk rather than for a processor: several at once. */
+    /** Creating a log takes a few fsyncs and is I/O-bound, so several are created in parallel. */
     private static final int FILE_THREADS = 8;
 
     private final int nodeId;
@@ -54,12 +54,12 @@ public final class PartitionHosting implements ImageListener {
     private final BlockingPool files;
     private final long retryTimerId;
 
-    /** Openings that failed, to be tried again; an image in which the topic is gone forgets them. */
+    /** Logs that failed to open and will be retried. An entry is dropped when its topic is deleted. */
     private final Map<TopicPartition, Opening> failed = new LinkedHashMap<>();
 
     private Future<Void> lastImage = Future.succeededFuture();
 
-    /** What is in the object store by the last image; openings read it on their workers. */
+    /** The tiered ranges in the last image, read by the workers that open logs. */
     private volatile Map<TierKey, TierMark> tiers = Map.of();
 
     private record Opening(TopicPartition topicPartition, TopicId topicId, TopicConfig config, Term term) {}
@@ -67,9 +67,9 @@ public final class PartitionHosting implements ImageListener {
     private record Opened(List<HostedPartition> hosted, List<Opening> failed) {}
 
     /**
-     * Makes a hosting that has not seen an image yet.
+     * Creates an instance that has not applied an image yet.
      *
-     * @param configs effective config of a topic in an image
+     * @param configs returns the effective config of a topic in an image
      */
     public PartitionHosting(
             Vertx vertx,
@@ -94,7 +94,7 @@ public final class PartitionHosting implements ImageListener {
         return onControl(() -> actOn(previous, current));
     }
 
-    /** Completes when no image is acted on any more and no file is opened or removed; later images fail. */
+    /** Completes once no image is being applied and no file is being opened or deleted. Later images fail. */
     public Future<Void> stop() {
         vertx.cancelTimer(retryTimerId);
         return onControl(files::drain);
@@ -136,10 +136,10 @@ public final class PartitionHosting implements ImageListener {
         return removed.transform(ignored -> removeReplicas(leaving))
                 .transform(ignored -> openAll(openings))
                 .compose(ignored -> Future.join(changes))
-                .compose(ignored -> removed); // While one is still there, its deletion must not be forgotten.
+                .compose(ignored -> removed); // Fail while a log remains, so that its deletion is not forgotten.
     }
 
-    /** Before terms begin that rely on it. */
+    /** Applies the tiered ranges. Must precede the leader epochs that depend on them. */
     private void followTiers(Map<TierKey, TierMark> now) {
         if (now != tiers) {
             tiers = now;
@@ -152,7 +152,7 @@ public final class PartitionHosting implements ImageListener {
                 tiers.get(new TierKey(hosted.topicId(), hosted.topicPartition().partition())));
     }
 
-    /** Partitions of a topic that are hosted here and have been given to other nodes. */
+    /** Returns the hosted partitions of a topic that have been reassigned to other brokers. */
     private List<HostedPartition> leaving(TopicRegistration topic) {
         return directory.ofTopic(topic.id()).stream()
                 .filter(hosted ->
@@ -191,7 +191,7 @@ public final class PartitionHosting implements ImageListener {
                 }));
     }
 
-    /** Fails when one may still be there, also after a power cut. */
+    /** Deletes logs durably. Throws if one may remain or could reappear after a power failure. */
     private void deleteLogs(List<HostedPartition> removed) throws IOException {
         IOException first = null;
         for (HostedPartition hosted : removed) {

@@ -21,25 +21,25 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The one context that changes a set of partitions, in turns: a turn drains what is queued, publishes the progress, answers,
- * and starts a group commit of everything that is due.
+ * The single context that modifies a set of partitions. It works in duty cycles: each cycle drains the queued commands, publishes
+ * progress, sends responses, and starts a group commit of all logs that are due.
  *
  * <pre>
- *   inboxes ─► turn: append, append, … ─► publish ─► answer acks 0 and 1 ─► flush group ─┐ (its own thread, unless quick)
- *                ▲                                                                         ▼
- *                └───────────── next group: what was appended meanwhile ◄── publish, answer acks=all, wake fetches
+ *  inboxes ─► cycle: append, append, … ─► publish ─► complete acks 0 and 1 ─► flush group ─┐ (on another thread, unless fast)
+ *               ▲                                                                          ▼
+ *               └────────────── next group: appends made meanwhile ◄── publish, complete acks=all, wake fetches
  * </pre>
  *
- * <p>{@link #ready} and {@link #wake} are thread-safe because the ready queue is concurrent; everything else is owned by the
- * context of this owner's verticle. At most one flush group is under way.
+ * <p>{@link #ready} and {@link #wake} are thread-safe because the ready queue is concurrent. Everything else is confined to the
+ * context of this owner's verticle. At most one flush group is in flight.
  */
 final class PartitionOwner implements PendingAppends.Settler {
-    /** A turn ends after this much, so that answers and flushes do not wait for a long queue. */
+    /** A duty cycle ends after this many bytes, so that a long queue does not delay responses and flushes. */
     private static final long TURN_BYTES_MAX = 4L << 20;
 
     private static final int RETENTION_PARTITIONS_PER_TASK = 16;
 
-    /** At most this many files are looked for each time; for more partitions it takes longer until all had their turn. */
+    /** The most files to check per pass. With more partitions, it takes several passes to cover them all. */
     private static final int LOOKS_MAX = 2_000;
 
     private final Context context;
@@ -78,12 +78,15 @@ final class PartitionOwner implements PendingAppends.Settler {
         return ownedCount.get();
     }
 
-    /** Grows twice a second as long as this owner takes turns and its disks come to an end with what they have to force. Any thread. */
+    /**
+     * Returns a counter that increases twice a second while this owner runs duty cycles and its fsyncs complete. Any
+     * thread.
+     */
     long progress() {
         return progress.get();
     }
 
-    /** Monotonic time for the rules of replication; any thread. */
+    /** Returns the monotonic time used by replication. Any thread. */
     long nowMs() {
         return clock.monotonicMs();
     }
@@ -96,7 +99,7 @@ final class PartitionOwner implements PendingAppends.Settler {
         return ports;
     }
 
-    /** After this long without catching up a follower is not in sync any more. */
+    /** Returns how long a follower may fail to catch up before it is out of sync. */
     long lagMaxMs() {
         return lagMaxMs;
     }
@@ -125,7 +128,7 @@ final class PartitionOwner implements PendingAppends.Settler {
         ready.add(partition);
     }
 
-    /** Schedules a turn unless one is scheduled already or nothing is queued; any thread. */
+    /** Schedules a duty cycle, unless one is already scheduled or nothing is queued. Any thread. */
     void wake() {
         if (!ready.isEmpty() && turnScheduled.compareAndSet(false, true)) {
             context.runOnContext(ignored -> turn());
@@ -139,7 +142,7 @@ final class PartitionOwner implements PendingAppends.Settler {
         try {
             takeTurn();
         } finally {
-            turnScheduled.set(false); // Also after a bug: the other partitions of this owner must go on.
+            turnScheduled.set(false); // Even after a bug, this owner's other partitions must continue.
             wake();
         }
     }
@@ -173,7 +176,7 @@ final class PartitionOwner implements PendingAppends.Settler {
             owned.add(writer);
             ownedCount.set(owned.size());
             if (writer.hasDeadlines()) {
-                expiry.arm(clock.nowNanos()); // Its deadlines are unknown here; one early look finds the earliest.
+                expiry.arm(clock.nowNanos()); // Its deadlines are unknown here, so an early check finds the earliest.
             }
         }
         touched.add(partition);
@@ -186,7 +189,8 @@ final class PartitionOwner implements PendingAppends.Settler {
         if (writer.assignment().moving()) {
             if (!writer.flush().underWay()) {
                 handOver(
-                        writer); // Otherwise at the end of that flush; until then it stays taken and its commands wait.
+                        writer); // Otherwise it moves when that flush ends. Until then it stays dequeued and its
+                                 // commands wait.
             }
             return;
         }
@@ -224,7 +228,7 @@ final class PartitionOwner implements PendingAppends.Settler {
         wake();
     }
 
-    /** Looks for partitions whose flush is due by time, or is to be tried again. */
+    /** Flushes the partitions whose flush is due by time or must be retried. */
     void flushByTime() {
         if (stopping) {
             return;
@@ -247,7 +251,7 @@ final class PartitionOwner implements PendingAppends.Settler {
         completions.send();
     }
 
-    /** Lets leaders look who lags. */
+    /** Lets leaders check for lagging followers. */
     void onReplicaTime() {
         if (commit.movesOn()) {
             progress.incrementAndGet();
@@ -260,14 +264,14 @@ final class PartitionOwner implements PendingAppends.Settler {
         }
     }
 
-    /** Whether a partition may look for so many files now, so that the others need not wait long for it. */
+    /** Returns whether a partition may check this many files now without delaying the others for long. */
     boolean mayLookFor(int fileCount) {
         boolean may = looksLeft > 0;
         looksLeft = may ? looksLeft - fileCount : looksLeft;
         return may;
     }
 
-    /** Applies retention to every partition, a few at a time between turns. */
+    /** Applies retention to every partition, a few at a time between duty cycles. */
     void applyRetention() {
         if (!retentionUnderWay && !stopping) {
             retentionUnderWay = true;
@@ -291,19 +295,22 @@ final class PartitionOwner implements PendingAppends.Settler {
         }
     }
 
-    /** Lets every partition forget producers that have been idle too long. */
+    /** Expires the idle producers of every partition. */
     void expireProducers() {
         if (!stopping) {
             owned.forEach(PartitionWriter::expireProducers);
         }
     }
 
-    // ---- the end
+    // ---- shutdown
 
-    /** Finishes what is queued, with its flush, and refuses what waits for longer; completes when no file is touched any more. */
+    /**
+     * Processes and flushes the queued commands, and fails those that would wait longer. Completes when all file I/O
+     * has ended.
+     */
     Future<Void> stop() {
         stopping = true;
-        turnScheduled.set(true); // From here on nobody but this method takes turns.
+        turnScheduled.set(true); // From here on, only this method runs duty cycles.
         while (!ready.isEmpty()) {
             takeTurn();
         }

@@ -10,11 +10,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Gives a {@link PartitionOwner} its context and its timers. Deployed once for each owner, on a thread of its own, so that a turn
- * never waits for another owner's disk.
+ * Provides a {@link PartitionOwner} with its context and timers. Deployed once per owner on a dedicated thread, so that
+ * an owner never waits for another owner's disk I/O.
  */
 final class PartitionVerticle extends VerticleBase {
-    /** How often to look for flushes that are due by time; flush.ms is honoured to this grain. */
+    /** How often to check for time-based flushes. This is the granularity of flush.ms. */
     private static final long FLUSH_CHECK_MS = 200;
 
     private static final long REPLICA_CHECK_MS = 500;

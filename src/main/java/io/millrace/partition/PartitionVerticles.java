@@ -24,15 +24,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The partition owners of this node: which there are, who owns what, and how to have more or fewer while the node runs.
+ * The pool of this broker's partition owners. It assigns partitions to owners and can be resized at runtime.
  *
- * <p>Thread-safe because the owners are published as one immutable value, and changes to it happen one after the other on the
- * context that made this object.
+ * <p>Thread-safe because the owners are published as one immutable value, and changes are serialized on the context
+ * that created this object.
  */
 public final class PartitionVerticles {
     private static final Logger log = LoggerFactory.getLogger(PartitionVerticles.class);
 
-    /** Threads that may wait for disks at once, over all owners; they sleep while the device works. */
+    /**
+     * The number of threads, shared by all owners, that may block on disk I/O at once. They sleep while the device
+     * works.
+     */
     private static final int FLUSH_THREADS = 16;
 
     private static final int QUEUED_COMMANDS_MAX = 200_000;
@@ -53,22 +56,22 @@ public final class PartitionVerticles {
     /** One for each owner. Confined to {@link #control}, once started. */
     private final List<Deployment> deployments = new ArrayList<>();
 
-    /** End of the last change of owners; the next one starts behind it. Confined to {@link #control}. */
+    /** Completes with the last change of owners; the next change is chained after it. Confined to {@link #control}. */
     private Future<Void> lastChange = Future.succeededFuture();
 
     /**
-     * The owners in their order. Immutable.
+     * The owners in order. Immutable.
      *
-     * @param all those that run; an owner that gave its partitions away stays for another day, so that nobody who still holds on
-     *     to it is left alone
-     * @param active how many of them, from the first, partitions are spread over
+     * @param all all running owners; one that has handed over its partitions keeps running, for reuse and for callers
+     *     that still hold a reference
+     * @param active how many of them, from the first, are assigned partitions
      */
     private record Owners(List<PartitionOwner> all, int active) {}
 
-    /** A verticle on the thread that was given for it, which Vert.x's own deployment cannot be told of. */
+    /** A verticle on a specific thread, which Vert.x's own deployment cannot select. */
     private record Deployment(PartitionVerticle verticle, Context context) {}
 
-    /** Owners on a node that has no others. */
+    /** Creates the owners of a standalone broker. */
     public PartitionVerticles(
             Vertx vertx,
             BrokerConfig config,
@@ -79,9 +82,9 @@ public final class PartitionVerticles {
     }
 
     /**
-     * Owners on a node that may be one of several.
+     * Creates the owners of a broker that may be part of a cluster.
      *
-     * @param threads a context on the thread of a name, which may wait for files
+     * @param threads returns a context on the named thread, which may block on file I/O
      */
     public PartitionVerticles(
             Vertx vertx,
@@ -111,22 +114,25 @@ public final class PartitionVerticles {
         return deployUpTo(config.partitionInstances()).onSuccess(deployed -> activate(config.partitionInstances()));
     }
 
-    /** Has {@code listener} called twice a second as long as a disk hangs, on a thread that no disk holds up. */
+    /**
+     * Registers a listener that is called twice a second while a disk is stalled, on a thread that never blocks on disk
+     * I/O.
+     */
     public void whileDiskHangs(Runnable listener) {
         hangs.whileHanging(listener);
     }
 
-    /** Where work on logs that no owner has is watched. */
+    /** Returns the tracker for I/O on logs that have no owner. */
     FileWork hostingWork() {
         return hangs.hosting();
     }
 
-    /** All owners, those without partitions too. */
+    /** Returns all owners, including those without partitions. */
     List<PartitionOwner> owners() {
         return owners.all();
     }
 
-    /** Gives way to others in a partition that this node cannot open, if there are any. */
+    /** Yields a partition that this broker cannot open to its other replicas, if there are any. */
     void giveWay(TopicId topicId, int partition) {
         ports.withdrawals()
                 .withdraw(topicId, partition)
@@ -137,7 +143,7 @@ public final class PartitionVerticles {
                         undecided.toString()));
     }
 
-    /** The same for several partitions at once. */
+    /** Yields several partitions at once. */
     void giveWay(Set<TierKey> partitions) {
         ports.withdrawals()
                 .withdrawAll(partitions)
@@ -152,7 +158,7 @@ public final class PartitionVerticles {
         return flushes;
     }
 
-    /** Owners that partitions are spread over. */
+    /** Returns the number of owners that are assigned partitions. */
     public int count() {
         return owners.active();
     }
@@ -165,7 +171,7 @@ public final class PartitionVerticles {
                 .toList();
     }
 
-    /** How many of the hosted partitions would have another owner if there were so many owners. */
+    /** Returns how many hosted partitions would change owner if there were {@code count} owners. */
     public int movingAt(int count) {
         return (int) directory.all().stream()
                 .filter(hosted -> {
@@ -176,21 +182,21 @@ public final class PartitionVerticles {
                 .count();
     }
 
-    /** Appends that wait for their owners. */
+    /** Returns the number of appends queued for their owners. */
     public int queuedCommands() {
         return budget.commands();
     }
 
-    /** Bytes of the appends that wait for their owners. */
+    /** Returns the size of the appends queued for their owners. */
     public long queuedBytes() {
         return budget.bytes();
     }
 
     /**
-     * Spreads the partitions over so many owners. Commands queued meanwhile wait for the next owner and keep their order; no client
-     * sees an error.
+     * Redistributes the partitions over {@code count} owners. Commands queued in the meantime wait for the new owner
+     * and keep their order, so clients see no errors.
      *
-     * @return completes when every partition that moves is served by its next owner
+     * @return completes when every moved partition is served by its new owner
      */
     public Future<Void> resize(int count) {
         return onControl(() -> {
@@ -205,8 +211,8 @@ public final class PartitionVerticles {
     }
 
     /**
-     * Lets the owners finish what is queued, each append answered or refused, and ends them. To be called once nobody sends commands
-     * any more; then no owner changes or flushes a log when this completes.
+     * Stops the owners after each queued append has completed or failed. Call only once no more commands are sent.
+     * After this completes, no owner modifies or flushes a log.
      */
     public Future<Void> stop() {
         return onControl(() -> {
@@ -224,7 +230,7 @@ public final class PartitionVerticles {
         return ports.separation();
     }
 
-    /** Makes the owners look at what was queued with {@link HostedPartition#append}. */
+    /** Wakes the owners to process what was queued with {@link HostedPartition#append}. */
     public void wakeOwners() {
         List<PartitionOwner> current = owners.all();
         for (int i = 0; i < current.size(); i++) {
@@ -264,7 +270,7 @@ public final class PartitionVerticles {
         return run(deployment, PartitionVerticle::undeploy);
     }
 
-    /** Does something with a verticle on its thread; completes on {@link #control}. */
+    /** Runs a step on the verticle's thread. Completes on {@link #control}. */
     private Future<Void> run(Deployment deployment, Step step) {
         Promise<Void> done = control.promise();
         deployment.context().runOnContext(ignored -> {
@@ -285,7 +291,7 @@ public final class PartitionVerticles {
         Future<?> take(PartitionVerticle verticle, Context context) throws Exception;
     }
 
-    /** One that is being opened at this moment may go to the owner it would have had before, which serves it as well. */
+    /** A partition that is being opened concurrently may go to its previous owner, which can serve it equally well. */
     private Future<Void> rebalance() {
         List<Future<Boolean>> moves = directory.all().stream()
                 .filter(hosted -> hosted.owner()

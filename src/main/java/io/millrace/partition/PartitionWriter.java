@@ -33,11 +33,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The side of a hosted partition that changes it: everything its owner and the commands in its inbox may do.
+ * The mutable side of a hosted partition, used by its owner and the commands in its inbox.
  *
- * <p>Owned by the partition's context; handed from owner to owner as a whole, with its parts: the {@link ReplicaState} of this node,
- * the {@link LeaderAppends} and {@link FollowerTracking} of a leader, the {@link FollowerWriter}, and the {@link ProgressPublisher} of
- * all progress. Here they meet: terms begin and end, flushes come back, and a broken invariant takes the partition offline.
+ * <p>Owned by the partition's context, and transferred between owners together with its parts: the {@link
+ * ReplicaState}, the leader's {@link LeaderAppends} and {@link FollowerTracking}, the {@link FollowerWriter}, and the
+ * {@link ProgressPublisher}. This class coordinates them: it applies leader epoch changes, handles completed flushes,
+ * and takes the partition offline when an invariant is violated.
  */
 final class PartitionWriter implements FlushMember {
     private static final Logger log = LoggerFactory.getLogger(PartitionWriter.class);
@@ -75,7 +76,7 @@ final class PartitionWriter implements FlushMember {
         this.publisher = new ProgressPublisher(partition, state, assignment, following);
     }
 
-    /** What the disk does not do any more. Any thread. */
+    /** Describes the disk failure, if any. Any thread. */
     Optional<String> diskTrouble() {
         return health.failing();
     }
@@ -102,7 +103,7 @@ final class PartitionWriter implements FlushMember {
         return assignment.moving();
     }
 
-    // ---- appends and upkeep
+    // ---- appends and maintenance
 
     void append(QueuedAppend append) {
         appends.append(append);
@@ -112,7 +113,7 @@ final class PartitionWriter implements FlushMember {
         appends.verified(verification, refusal);
     }
 
-    /** What is known of the producers that wrote here, or to the leader that this replica follows. */
+    /** Returns the active producers, including those learned by replication. */
     Outcome<List<ActiveProducer>> activeProducers() {
         Optional<Refusal> down = state.closed().filter(closed -> state.down());
         return down.isPresent() ? new Outcome.Refused<>(down.get()) : Outcome.done(partitionLog.activeProducers());
@@ -139,7 +140,10 @@ final class PartitionWriter implements FlushMember {
         }
     }
 
-    /** The log starts later than it did: on a disk that runs short, what lies before goes now and not with the next round of retention. */
+    /**
+     * Called when the log start offset has advanced. If the disk is low on space, deletes the segments below it without
+     * waiting for the next retention check.
+     */
     void onStartMoved() {
         if (partitionLog.diskRunsShort()) {
             applyRetention();
@@ -167,7 +171,7 @@ final class PartitionWriter implements FlushMember {
         return !state.retired() && upkeep.installCompacted(cleaned);
     }
 
-    /** Goes over to a copy of the log in another directory; false when too much of it is still to be copied. */
+    /** Switches to a future replica in another log directory. The result is false if too much remains to be copied. */
     Outcome<Boolean> relocate(LogMoves moves, FutureReplica copy) {
         if (state.retired()) {
             return Outcome.refused(Refusal.Reason.UNKNOWN_TOPIC_OR_PARTITION, partition.topicPartition() + " is gone");
@@ -186,9 +190,9 @@ final class PartitionWriter implements FlushMember {
         return true;
     }
 
-    // ---- terms
+    // ---- leader epochs
 
-    /** Starts a new term, or takes a newer registration of the present one; anything older is old news. */
+    /** Starts a new leader epoch, or applies a newer registration within the current one. Ignores stale updates. */
     boolean begin(Term term) {
         if (state.down() || term.leaderEpoch() < state.leaderEpoch()) {
             return false;
@@ -240,7 +244,7 @@ final class PartitionWriter implements FlushMember {
         return true;
     }
 
-    /** Whether this partition is gone for good, so that its owner forgets it. */
+    /** Returns whether this partition is permanently removed, so that its owner can drop it. */
     boolean retired() {
         return state.retired();
     }
@@ -251,7 +255,7 @@ final class PartitionWriter implements FlushMember {
         }
     }
 
-    /** A belief about this partition was false: stop serving it before more harm is done. */
+    /** Takes the partition offline after an invariant violation, to prevent further harm. */
     Refusal goOffline(Throwable broken) {
         Refusal refusal = new Refusal(
                 Refusal.Reason.STORAGE_ERROR,
@@ -271,7 +275,10 @@ final class PartitionWriter implements FlushMember {
 
     // ---- replication
 
-    /** As a follower: applies what the leader said; false when it is about another term or another end of this log. */
+    /**
+     * As a follower, applies the leader's fetch response. The result is false if it is for another leader epoch or log
+     * end offset.
+     */
     Outcome<Boolean> follow(LeaderAnswer answer) {
         if (state.down() || !(state.role() instanceof ReplicaRole.Following follows)) {
             return Outcome.done(false);
@@ -283,29 +290,35 @@ final class PartitionWriter implements FlushMember {
         return applied;
     }
 
-    /** As the leader of a mirror: where its log ends, to be asked for at the source; empty when this node does not mirror it now. */
+    /**
+     * As the leader of a mirror partition, returns the log end to fetch from at the source. Empty if this broker is not
+     * mirroring it.
+     */
     Optional<FetchPoint> mirrorPoint() {
         return mirroring.point();
     }
 
-    /** As the leader of a mirror: applies what the source said; false when it is about another term or another end of this log. */
+    /**
+     * As the leader of a mirror partition, applies the source's fetch response. The result is false if it is for
+     * another leader epoch or log end offset.
+     */
     Outcome<Boolean> mirror(LeaderAnswer answer) {
         return mirroring.apply(answer, assignment.owner().nowMs());
     }
 
-    /** As the leader: takes a follower's acknowledgement of everything before {@code acknowledged}, and where its log starts. */
+    /** As the leader, records a follower's log start offset and that it has everything before {@code acknowledged}. */
     void onFollowerFetch(int followerId, long brokerEpoch, int leaderEpoch, long acknowledged, long logStart) {
         followers.onFetch(followerId, brokerEpoch, leaderEpoch, acknowledged, logStart);
     }
 
-    /** As the leader: the node of a follower left the cluster. */
+    /** As the leader, handles a follower's broker leaving the cluster. */
     void onFollowerLost(int followerId) {
         followers.onLost(followerId);
     }
 
     /**
-     * Looks from time to time whether the disk is well again and the log still busy; as the leader, who lags and who is waited for in
-     * vain.
+     * Periodically checks whether the disk has recovered and the log is still busy. A leader also checks for lagging
+     * and unresponsive followers.
      */
     void onReplicaTime() {
         if (!state.down() && health.healed(assignment.owner().nowMs())) {
@@ -338,7 +351,7 @@ final class PartitionWriter implements FlushMember {
 
     // ---- progress and flushes
 
-    /** After a drain or a flush: moves the high watermark, publishes, and wakes whoever waited for it. */
+    /** After a drain or a flush, advances the high watermark, publishes the new state, and wakes waiting requests. */
     void publishProgress() {
         if (state.down()) {
             return;
@@ -398,7 +411,7 @@ final class PartitionWriter implements FlushMember {
         return !state.term().alone();
     }
 
-    /** Whether a producer, a reader, or the leader waits for what is not on disk yet. */
+    /** Returns whether a producer, a consumer or the leader is waiting for unflushed data. */
     @Override
     public boolean flushAwaited() {
         return appends.waiting()
@@ -412,12 +425,12 @@ final class PartitionWriter implements FlushMember {
         return flush.due(nowNanos, flushAwaited());
     }
 
-    /** Whether {@link #expire} is to be called in time. */
+    /** Returns whether there are deadlines for which {@link #expire} must be called. */
     boolean hasDeadlines() {
         return appends.waiting() || deletions.waiting();
     }
 
-    /** Answers the appends and deletions whose time is over; returns the earliest deadline that is left. */
+    /** Times out the expired appends and deletions and returns the earliest remaining deadline. */
     OptionalLong expire(long nowNanos) {
         OptionalLong append = appends.expire(nowNanos);
         OptionalLong deletion = deletions.expire(nowNanos);

@@ -8,16 +8,16 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
- * Appends with acks=all that are in the log and wait for the high watermark to pass them.
+ * Appends with acks=all that are in the log and waiting for the high watermark, like Kafka's produce purgatory.
  *
- * <p>Owned by the partition's context. Bounded by the requests in flight. In order of required offset: appends arrive in log
- * order, and a duplicate, which may need less, waits behind those before it. Invariant: an entry is settled exactly once, by the
- * high watermark, its deadline, or the partition's end, whichever comes first.
+ * <p>Owned by the partition's context. Bounded by the requests in flight. Ordered by required offset: appends arrive in
+ * log order, and a duplicate, which may require a lower offset, waits for the entries before it. Invariant: an entry is
+ * completed exactly once, by the high watermark, its deadline or the partition closing, whichever comes first.
  */
 final class PendingAppends {
     private final ArrayDeque<Entry> entries = new ArrayDeque<>();
 
-    /** Receives settled slots. */
+    /** Receives completed slots. */
     interface Settler {
         void settle(AppendBatch batch, int slot, AppendOutcome outcome);
     }
@@ -31,14 +31,14 @@ final class PendingAppends {
     /**
      * Parks an append until the high watermark reaches {@code requiredOffset}.
      *
-     * @param repeatable whether whoever sent it can send it again without having it twice
-     * @param outcome its answer then
+     * @param repeatable whether the sender can retry without creating duplicates
+     * @param outcome the result to return at that point
      */
     void park(AppendBatch batch, int slot, long requiredOffset, boolean repeatable, AppendOutcome outcome) {
         entries.addLast(new Entry(batch, slot, requiredOffset, repeatable, outcome));
     }
 
-    /** Settles all that {@code highWatermark} has reached, with what {@code answer} makes of their outcomes. */
+    /** Completes all appends that {@code highWatermark} has reached, mapping their results with {@code answer}. */
     void onHighWatermark(long highWatermark, UnaryOperator<AppendOutcome> answer, Settler settler) {
         Entry first = entries.peekFirst();
         while (first != null && first.requiredOffset() <= highWatermark) {
@@ -49,9 +49,9 @@ final class PendingAppends {
     }
 
     /**
-     * Settles with {@code late} all whose deadline is over.
+     * Completes all expired appends, mapping their results with {@code late}.
      *
-     * @return the earliest deadline of those that are left
+     * @return the earliest remaining deadline
      */
     OptionalLong expire(long nowNanos, UnaryOperator<AppendOutcome> late, Settler settler) {
         OptionalLong earliest = OptionalLong.empty();
@@ -69,12 +69,12 @@ final class PendingAppends {
         return earliest;
     }
 
-    /** Settles with {@code answer} what can be sent again without harm. */
+    /** Completes the appends that are safe to retry with {@code answer}. */
     void failRepeatable(AppendOutcome answer, Settler settler) {
         failIf(Entry::repeatable, answer, settler);
     }
 
-    /** Settles with {@code answer} what is not in the log any more. */
+    /** Completes the appends that are no longer in the log with {@code answer}. */
     void failAbove(long logEnd, AppendOutcome answer, Settler settler) {
         failIf(entry -> entry.requiredOffset() > logEnd, answer, settler);
     }
@@ -89,7 +89,7 @@ final class PendingAppends {
         });
     }
 
-    /** Settles everything with {@code answer}, because the high watermark will not get there soon. */
+    /** Completes all appends with {@code answer}, because the high watermark will not reach them soon. */
     void failAll(AppendOutcome answer, Settler settler) {
         for (Entry entry = entries.pollFirst(); entry != null; entry = entries.pollFirst()) {
             settler.settle(entry.batch(), entry.slot(), answer);

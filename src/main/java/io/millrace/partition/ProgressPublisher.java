@@ -11,10 +11,11 @@ import io.millrace.storage.PartitionLog;
 import java.io.IOException;
 
 /**
- * What readers, the fetcher and waiting fetches learn of a partition's progress, taken from its log and standing. Owned by the
- * partition's context.
+ * Publishes a partition's progress, derived from its log and replica state, to readers, the replica fetcher and waiting
+ * fetches. Owned by the partition's context.
  *
- * <p>Invariant: the published high watermark is the role's, and moves back only when a follower cuts its log below it.
+ * <p>Invariant: the published high watermark is that of the current role, and moves backward only when a follower
+ * truncates below it.
  */
 final class ProgressPublisher {
     private final HostedPartition partition;
@@ -55,7 +56,7 @@ final class ProgressPublisher {
                 state.closed());
     }
 
-    /** Publishes how far the log and the high watermark are now, and wakes whoever waited for it. */
+    /** Publishes the current log offsets and high watermark, and wakes waiting fetches. */
     void publish() throws IOException {
         log.onHighWatermark(state.highWatermark());
         PartitionSnapshot before = partition.snapshot();
@@ -68,7 +69,9 @@ final class ProgressPublisher {
         publishFollowerPosition();
     }
 
-    /** Finds the place of the high watermark: with all replicas here it is one of three that are known already. */
+    /**
+     * Finds the position of the high watermark. If there are no remote replicas, it is one of three known positions.
+     */
     private LogPosition position(long offset, PartitionSnapshot before, LogPosition flushed, LogPosition end)
             throws IOException {
         if (offset == end.offset()) {
@@ -83,9 +86,9 @@ final class ProgressPublisher {
         return log.locate(offset).orElse(before.highWatermark());
     }
 
-    /** Publishes a new term; every waiting fetch has to look again. */
+    /** Publishes a new leader epoch. Every waiting fetch must read again. */
     void publishTerm() {
-        log.noteHeldByAll(0); // Until the replicas have been heard in it.
+        log.noteHeldByAll(0); // Until the replicas have reported in the new epoch.
         publishDisturbing(snapshotAt(partition.snapshot().highWatermark()));
     }
 
@@ -119,7 +122,10 @@ final class ProgressPublisher {
                 log.durableLogStart());
     }
 
-    /** End of what this node vouches for, as leader or follower: of its disk, or of its log without flush.before.ack. */
+    /**
+     * Returns the end offset that this replica acknowledges, as leader or follower: the flushed end, or the log end
+     * without flush.before.ack.
+     */
     long acknowledgedEnd() {
         return log.config().flushBeforeAck()
                 ? log.flushedEnd().offset()

@@ -4,10 +4,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Bound on the appends that wait for their owners, in commands and in bytes.
+ * Limits the number and total size of the appends that are queued for their owners.
  *
- * <p>Thread-safe because both counts are atomic. The in-flight budgets of connections normally keep far below it; it is the
- * wall behind them. One append is always admitted, whatever its size.
+ * <p>Thread-safe because both counters are atomic. This is a backstop: the in-flight limits of the connections normally
+ * keep usage far below it. One append is always admitted, regardless of its size.
  */
 final class QueueBudget {
     private final int maxCommands;
@@ -20,7 +20,7 @@ final class QueueBudget {
         this.maxBytes = maxBytes;
     }
 
-    /** Takes room for one append; the caller releases it when true was returned. */
+    /** Reserves capacity for one append. If this returns true, the caller must release it. */
     boolean reserve(int sizeBytes) {
         int queuedCommands = commands.incrementAndGet();
         long queuedBytes = bytes.addAndGet(sizeBytes);
@@ -31,7 +31,7 @@ final class QueueBudget {
         return true;
     }
 
-    /** Counts an append that is never refused, because its sender has a bound of its own. */
+    /** Counts an append that is never rejected, because its sender has its own limit. */
     void charge(int sizeBytes) {
         commands.incrementAndGet();
         bytes.addAndGet(sizeBytes);

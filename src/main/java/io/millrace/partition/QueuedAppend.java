@@ -5,9 +5,9 @@ import io.millrace.storage.producer.AppendOrigin;
 import java.nio.ByteBuffer;
 
 /**
- * An append on its way to the owner. Immutable; the buffer belongs to the owner until the slot is settled.
+ * An append that is queued for the owner. Immutable; the buffer belongs to the owner until the slot is completed.
  *
- * @param leaderEpoch the only term in which it may be appended, or {@link #ANY_EPOCH}
+ * @param leaderEpoch the only leader epoch in which it may be appended, or {@link #ANY_EPOCH}
  */
 record QueuedAppend(
         AppendBatch batch,
@@ -20,17 +20,20 @@ record QueuedAppend(
         implements PartitionCommand {
     static final int ANY_EPOCH = -1;
 
-    /** Where its batch begins in the buffer, also when it has been written and the position stands behind it. */
+    /** Returns the start of the batch in the buffer, even after a write has advanced the buffer's position. */
     int start() {
         return records.limit() - sizeBytes;
     }
 
-    /** Whether its sender can send it again without having it twice: coordinators look for themselves, and producers are known by their id. */
+    /**
+     * Returns whether the sender can retry without creating duplicates. Coordinators check for themselves, and
+     * producers are deduplicated by ID.
+     */
     boolean isRepeatable() {
         return !origin.ofProducer() || RecordBatch.hasProducerId(records, start());
     }
 
-    /** The same append, as one whose transaction has been verified. */
+    /** Returns a copy whose transaction is marked as verified. */
     QueuedAppend verified() {
         return new QueuedAppend(batch, slot, records, sizeBytes, budget, AppendOrigin.VERIFIED_CLIENT, leaderEpoch);
     }

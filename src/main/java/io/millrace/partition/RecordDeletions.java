@@ -12,10 +12,11 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * Deletions on demand at a leader. Each is answered when this node and all that may be in sync have written down that their logs start
- * behind it: then no leader to come has the records.
+ * The pending DeleteRecords requests on a leader. Each completes once this broker and every possibly in-sync replica
+ * have checkpointed the new log start offset, so that no future leader serves the records.
  *
- * <p>Owned by the partition's context. Bounded by the requests in flight. Invariant: every deletion is answered exactly once.
+ * <p>Owned by the partition's context. Bounded by the requests in flight. Invariant: every deletion is completed
+ * exactly once.
  */
 final class RecordDeletions {
     private final PartitionLog log;
@@ -33,7 +34,10 @@ final class RecordDeletions {
         this.upkeep = upkeep;
     }
 
-    /** Moves the log start up to {@code beforeOffset}, or to the high watermark for -1; {@link #onProgress} follows. */
+    /**
+     * Advances the log start offset to {@code beforeOffset}, or to the high watermark for -1. Call {@link #onProgress}
+     * afterward.
+     */
     void delete(long beforeOffset, int timeoutMs, Promise<Outcome<Long>> answer) {
         Outcome<Long> firstKept = state.closed().isPresent()
                 ? new Outcome.Refused<>(state.closed().get())
@@ -52,7 +56,7 @@ final class RecordDeletions {
         return !waiting.isEmpty();
     }
 
-    /** Answers what all have followed by now, with the lowest offset that any of them has. */
+    /** Completes the deletions that all replicas have applied, with the lowest log start offset among them. */
     void onProgress() {
         if (waiting.isEmpty() || !state.open()) {
             return;
@@ -67,7 +71,7 @@ final class RecordDeletions {
         });
     }
 
-    /** Answers those whose time is over; returns the earliest deadline that is left. */
+    /** Times out the expired deletions and returns the earliest remaining deadline. */
     OptionalLong expire(long nowNanos) {
         OptionalLong earliest = OptionalLong.empty();
         Iterator<Deletion> iterator = waiting.iterator();
@@ -91,7 +95,7 @@ final class RecordDeletions {
                         + " another leader may still have them: delete again");
     }
 
-    /** Refuses all that wait, because this node does not lead any more. */
+    /** Fails all pending deletions, because this broker is no longer the leader. */
     void failAll(Refusal reason) {
         waiting.forEach(deletion -> deletion.answer().complete(new Outcome.Refused<>(reason)));
         waiting.clear();

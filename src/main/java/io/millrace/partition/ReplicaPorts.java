@@ -9,19 +9,19 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * How the partitions of a node reach the other nodes. Immutable.
+ * The interfaces through which a broker's partitions reach the rest of the cluster. Immutable.
  *
- * @param followers told where followers stand, so that it can fetch for them
- * @param withdrawals takes a replica whose disk is ill out of the in-sync set
- * @param separation why this node can commit nothing now, being cut off from the majority of the nodes; empty as a rule; asked by
- *     any thread, for every append
+ * @param followers is notified of follower state, so that it can fetch for the followers
+ * @param withdrawals removes a replica with a failing disk from the ISR
+ * @param separation returns an error while this broker cannot commit because it is isolated from the quorum; normally
+ *     empty; called on any thread for every append
  */
 public record ReplicaPorts(
         IsrChanges isrChanges,
         FollowerListener followers,
         Withdrawals withdrawals,
         Supplier<Optional<Refusal>> separation) {
-    /** Ports of a node that has no others: nothing is fetched, no in-sync set changes. */
+    /** Returns the ports of a standalone broker, which never fetches or changes an ISR. */
     public static ReplicaPorts alone() {
         return new ReplicaPorts(
                 proposal -> Future.succeededFuture(new IsrOutcome.Refused(

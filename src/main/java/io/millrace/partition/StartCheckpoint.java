@@ -10,9 +10,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has it written down where logs start that were cut at their beginning: one write for all that came while the last one was under way.
+ * Checkpoints log start offsets after they advance. All changes that arrive during one write are batched into the next.
  *
- * <p>Owned by the context of the partitions' owner. A write that failed is tried again when {@link #retry} is called.
+ * <p>Owned by the context of the partitions' owner. A failed write is retried when {@link #retry} is called.
  */
 final class StartCheckpoint {
     private static final Logger log = LoggerFactory.getLogger(StartCheckpoint.class);
@@ -26,12 +26,12 @@ final class StartCheckpoint {
         this.flusher = flusher;
     }
 
-    /** The log of a partition starts behind what is written down; {@link #begin} must follow. */
+    /** Registers a partition whose log start offset is ahead of its checkpoint. Call {@link #begin} afterward. */
     void add(HostedPartition partition) {
         moved.add(partition);
     }
 
-    /** Begins to write if there is something new; every partition publishes it when that is done. */
+    /** Starts a write if there are changes. Each partition publishes its new offset when the write completes. */
     void begin() {
         if (underWay || failed || moved.isEmpty()) {
             return;
@@ -44,7 +44,7 @@ final class StartCheckpoint {
 
     private void onWritten(List<HostedPartition> written, AsyncResult<Void> done) {
         underWay = false;
-        // Also after a failure: what lies before the new starts may be all that there is to make room with.
+        // Also after a failure: deleting the segments below the new offsets may be the only way to free disk space.
         written.forEach(partition -> partition.command(PartitionWriter::onStartMoved));
         if (done.succeeded()) {
             begin();
@@ -58,7 +58,7 @@ final class StartCheckpoint {
         }
     }
 
-    /** Time has passed: the disk may be well again. */
+    /** Retries a failed write, in case the disk has recovered. */
     void retry() {
         failed = false;
         begin();

@@ -5,17 +5,17 @@ import io.millrace.storage.RetentionHold.Span;
 import java.util.List;
 
 /**
- * Keeps the files of a partition until this node has just seen their copies in the object store. That the metadata names a copy says only
- * that it was there once, in the bucket that its leader had then.
+ * Retains a partition's local segments until this broker has freshly verified that they exist in tiered storage. The
+ * metadata proves only that an upload once succeeded, to the bucket that the leader used at the time.
  *
- * <p>Thread-safe because each offset has one writer: the partition's owner says what it wants to delete, and who looks into the store what
- * is there.
+ * <p>Thread-safe because each offset has a single writer: the partition's owner sets what it wants to delete, and the
+ * verifier sets what it has found.
  */
 public final class StoreHold {
     private volatile long wantedEnd;
     private volatile long seenEnd;
 
-    /** How many of the segments that are over on the disk may go now; the others are to be looked for. */
+    /** Returns how many locally expired segments may be deleted now, and requests verification of the others. */
     int release(List<Span> expired, TierMark mark) {
         wantedEnd = expired.isEmpty() ? 0 : expired.get(expired.size() - 1).endOffset();
         long safeEnd = Math.max(seenEnd, mark.startOffset());
@@ -23,12 +23,12 @@ public final class StoreHold {
                 expired.stream().takeWhile(span -> span.endOffset() <= safeEnd).count();
     }
 
-    /** End of the files that would go if their copies were seen. */
+    /** Returns the end offset of the segments that can be deleted once their uploads are verified. */
     public long wantedEnd() {
         return wantedEnd;
     }
 
-    /** End of the copies that were seen. */
+    /** Returns the end offset of the verified uploads. */
     public long seenEnd() {
         return seenEnd;
     }

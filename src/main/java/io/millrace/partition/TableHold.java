@@ -6,17 +6,18 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Keeps segments that retention would delete until the table of the topic has their records, each for so long at most. A restart counts anew. Owned by the
- * partition's context; bounded by the segments of the log.
+ * Retains expired segments until the topic's table has their records, up to a maximum hold time per segment. The time
+ * starts again after a restart. Owned by the partition's context; bounded by the number of segments.
  */
 public final class TableHold {
-    /** Since when segments are over, by their first offset. */
+    /** When each segment expired, by base offset. */
     private final TreeMap<Long, Long> overSinceMs = new TreeMap<>();
 
     /**
-     * How many of the segments that are over may go.
+     * Returns how many of the expired segments may be deleted.
      *
-     * @param freeBelow what ends here or before is in the table, in the object store, or deleted on demand
+     * @param freeBelow segments that end at or before this offset are in the table or in tiered storage, or were
+     *     removed by DeleteRecords
      */
     public int release(List<Span> expired, long freeBelow, long holdMs, long nowMs) {
         overSinceMs.keySet().retainAll(expired.stream().map(Span::baseOffset).collect(Collectors.toSet()));

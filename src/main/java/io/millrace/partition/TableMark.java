@@ -1,12 +1,12 @@
 package io.millrace.partition;
 
 /**
- * What retention knows of the table that a topic is as well. Immutable.
+ * The progress of a topic's table, as used by retention. Immutable.
  *
- * @param endOffset the first offset that the table has not, as far as this node knows
- * @param isCramped whether the disk here has so little room that nothing is kept for the table
+ * @param endOffset the first offset that is not in the table, as known to this broker
+ * @param isCramped whether the local disk is so low on space that no segments are held for the table
  */
 public record TableMark(long endOffset, boolean isCramped) {
-    /** Until somebody says otherwise, a table has nothing. */
+    /** A table is assumed to be empty until its progress is known. */
     public static final TableMark UNKNOWN = new TableMark(0, false);
 }

@@ -12,8 +12,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has a leader's log continue what is in the object store. It does as a rule, because only committed records are copied. A replica that was
- * elected although it lacked some, or whose disk was lost, goes on behind the copies: then only what was not copied is missing. Stateless.
+ * Ensures that a leader's log continues the data in tiered storage. It normally does, because only committed records
+ * are uploaded. A replica that was elected with records missing, or that lost its disk, restarts its log after the
+ * uploaded range, so only records that were never uploaded are lost. Stateless.
  */
 final class TierStart {
     private static final Logger log = LoggerFactory.getLogger(TierStart.class);
@@ -44,7 +45,10 @@ final class TierStart {
         partitionLog.restartAt(next);
     }
 
-    /** Whether the last record that was copied is another one here. Where the epochs say so, the record itself is asked. */
+    /**
+     * Returns whether the local log diverges from tiered storage at the last uploaded record. A mismatch in the epoch
+     * cache is confirmed against the batch itself.
+     */
     private static boolean parts(PartitionLog partitionLog, TierMark mark) throws IOException {
         long last = mark.endOffset() - 1;
         if (last < partitionLog.logStartOffset() || partitionLog.epochOf(last).equals(Optional.of(mark.lastEpoch()))) {
@@ -52,7 +56,7 @@ final class TierStart {
         }
         Outcome<RecordSlice> read = partitionLog.read(last, 1, partitionLog.logEnd(), true);
         if (!(read instanceof Outcome.Done<RecordSlice> done)) {
-            return false; // Damage is for others to repair.
+            return false; // Corruption is repaired elsewhere.
         }
         try (RecordSlice slice = done.value()) {
             ByteBuffer batch = RecordSlice.copyOf(slice);

@@ -13,17 +13,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Where the first appends of a transaction wait until its coordinator knows that this partition is part of it (KIP-890).
- * Without that, a batch that arrives behind its transaction's marker would open one that nobody ends.
+ * Holds the first appends of a transaction until the coordinator confirms that this partition is part of it (KIP-890).
+ * Otherwise a batch that arrives after its transaction's marker would open a hanging transaction.
  *
- * <p>Owned by the partition's context. Whoever waits keeps the order in which he came, also before those that come later.
- * Bounded by the requests in flight. Invariant: an answer counts only when no marker of the producer has come since the
- * question: the coordinator may have spoken of the transaction that this marker ended.
+ * <p>Owned by the partition's context. Waiting appends keep their arrival order, and later appends do not overtake
+ * them. Bounded by the requests in flight. Invariant: a result counts only if no marker of the producer has arrived
+ * since the request, because it may refer to the transaction that the marker ended.
  */
 final class TransactionGate {
     private static final Logger LOG = LoggerFactory.getLogger(TransactionGate.class);
 
-    /** Producers whose first sequence is remembered after a failed question; the oldest is forgotten first. */
+    /** How many producers' first sequences are remembered after a failed verification. The oldest is evicted first. */
     private static final int MAX_FIRST_SEQUENCES = 1_000;
 
     private final HostedPartition partition;
@@ -35,7 +35,7 @@ final class TransactionGate {
 
     private record Producer(long id, short epoch) {}
 
-    /** Those who wait for one producer's transaction. */
+    /** The appends that are waiting for the verification of one producer's transaction. */
     private static final class Queue {
         private final ProduceTransaction transaction;
         private final List<QueuedAppend> appends = new ArrayList<>(1);
@@ -52,17 +52,17 @@ final class TransactionGate {
         this.log = partition.log();
     }
 
-    /** What the gate does with an append. */
+    /** The decision for an append. */
     enum Passage {
-        /** It may be appended. */
+        /** The append may proceed. */
         OPEN,
-        /** It waits, and comes back when its transaction is verified. */
+        /** The append is queued until its transaction is verified. */
         WAITS,
-        /** A batch before it has not come yet. */
+        /** An earlier batch has not arrived yet. */
         OUT_OF_ORDER
     }
 
-    /** Whether an append may go on, with what its log knows. */
+    /** Decides whether an append may proceed, given the log's producer state. */
     Passage admit(QueuedAppend append, ProduceTransaction transaction) {
         if (!isTransactional(append)) {
             return Passage.OPEN;
@@ -90,8 +90,8 @@ final class TransactionGate {
     }
 
     /**
-     * Where the log knows nothing of a producer it takes any sequence, so here it is decided which one comes first: 0 where
-     * each transaction begins with it, otherwise the lowest that was seen.
+     * The log accepts any sequence from an unknown producer, so the first one is enforced here: 0 if every transaction
+     * starts at 0, otherwise the lowest seen.
      */
     private boolean mayBeFirst(Producer producer, int sequence, ProduceTransaction transaction) {
         if (isKnown(producer)) {
@@ -127,9 +127,10 @@ final class TransactionGate {
     }
 
     /**
-     * Takes an answer to the last question about a producer, and asks again when a marker has come meanwhile.
+     * Applies the result of the latest verification for a producer, and verifies again if a marker has arrived since
+     * the request.
      *
-     * @return the appends whose wait is over, in order; none when the answer does not count
+     * @return the appends that stop waiting, in order; empty if the result is stale
      */
     List<QueuedAppend> onAnswer(VerificationRequest verification, Optional<Refusal> refusal) {
         Producer producer = new Producer(verification.producerId(), verification.producerEpoch());
@@ -148,7 +149,7 @@ final class TransactionGate {
         return queue.appends;
     }
 
-    /** A batch is in the log now; when it is a marker, answers about its producer that are on their way are outdated. */
+    /** Called after an append. A marker invalidates the in-flight verifications for its producer. */
     void onAppended(QueuedAppend append) {
         if (waiting.isEmpty() || append.origin().ofProducer()) {
             return;
@@ -159,7 +160,7 @@ final class TransactionGate {
         }
     }
 
-    /** Sends everybody away; answers that are on their way find nobody. */
+    /** Removes and returns all waiting appends. In-flight results will be ignored. */
     List<QueuedAppend> clear() {
         if (waiting.isEmpty()) {
             return List.of();

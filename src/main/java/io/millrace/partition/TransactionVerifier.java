@@ -1,9 +1,10 @@
 package io.millrace.partition;
 
 /**
- * Asks the coordinator of a transaction whether a partition belongs to it. Thread-safe in every implementation.
+ * Verifies with the transaction coordinator that a partition belongs to a transaction. Implementations must be
+ * thread-safe.
  *
- * <p>Called on an owner's thread, so it must not wait. Each question is answered once, sooner or later, through {@link
+ * <p>Called on an owner's thread, so it must not block. Each request eventually gets exactly one result through {@link
  * HostedPartition#verified}.
  */
 public interface TransactionVerifier {

@@ -11,16 +11,18 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * The first batch of each idempotent producer that a partition has turned away for the moment, until it has come again.
+ * Tracks, for each idempotent producer, the first batch that a partition rejected with a retriable error, until it is
+ * retried.
  *
- * <p>Up to four more are on their way behind it. If the partition takes batches again just then, they are out of order through no fault of
- * their producer. Told so, librdkafka begins a new epoch in all its partitions, and writes again what is written and not acknowledged yet: the
- * records are there twice. So they are turned away like the first.
+ * <p>Up to four more batches may be in flight after it. If the partition recovers at that moment, they are out of order
+ * through no fault of the producer. On an out-of-order error, librdkafka bumps its epoch for all partitions and resends
+ * everything unacknowledged, which duplicates records that were already written. These batches therefore get a
+ * retriable error as well.
  *
- * <p>Thread-safe because the map is concurrent; the batches of one producer come by one thread at a time.
+ * <p>Thread-safe because the map is concurrent, and one thread at a time handles the batches of a producer.
  */
 final class TurnedAway {
-    /** Reasons for which producers send the same batch again. */
+    /** Errors after which producers retry the same batch. */
     private static final Set<Reason> PASSING = EnumSet.of(
             Reason.NOT_LEADER,
             Reason.LEADER_NOT_AVAILABLE,
@@ -32,12 +34,18 @@ final class TurnedAway {
 
     private static final int MOST_PRODUCERS = 1_000;
 
-    /** More than any client has under way: a producer that has given its first batch up hears the truth after so many. */
+    /**
+     * More than any client has in flight. A producer that has abandoned its first batch gets the real error after this
+     * many.
+     */
     private static final int MOST_BEHIND = 8;
 
     private final Map<Long, First> firsts = new ConcurrentHashMap<>();
 
-    /** @param behind how many batches behind it were turned away because of it, since anything else was */
+    /**
+     * @param behind how many later batches were rejected because of this one, since the last rejection for another
+     *     reason
+     */
     private record First(short epoch, int sequence, AtomicInteger behind) {
         boolean isBefore(RecordBatch batch) {
             int distance = RecordBatch.subtractSequence(batch.baseSequence(), sequence);
@@ -45,7 +53,7 @@ final class TurnedAway {
         }
     }
 
-    /** The batch that begins at {@code start} is refused before it was written. */
+    /** Records that the batch at {@code start} was rejected before it was written. */
     void refused(ByteBuffer records, int start, Refusal refusal) {
         if (!PASSING.contains(refusal.reason()) || !isOfProducer(records, start)) {
             return;
@@ -57,12 +65,12 @@ final class TurnedAway {
             return;
         }
         if (first == null && firsts.size() >= MOST_PRODUCERS) {
-            firsts.clear(); // Most have gone to another leader; the others are noted again at their next try.
+            firsts.clear(); // Most have moved to another leader. The others are recorded again on their next retry.
         }
         firsts.put(batch.producerId(), new First(batch.producerEpoch(), batch.baseSequence(), new AtomicInteger()));
     }
 
-    /** The batch is in the log, now or from before. */
+    /** Records that the batch is in the log, whether newly appended or a duplicate. */
     void taken(ByteBuffer records, int start) {
         if (!firsts.isEmpty() && isOfProducer(records, start)) {
             RecordBatch batch = new RecordBatch().wrap(records, start);
@@ -73,7 +81,7 @@ final class TurnedAway {
         }
     }
 
-    /** Whether a batch that is out of order is so because one before it was turned away. */
+    /** Returns whether a batch is out of order because an earlier one was rejected. */
     boolean explains(ByteBuffer records, int start) {
         if (firsts.isEmpty() || !isOfProducer(records, start)) {
             return false;

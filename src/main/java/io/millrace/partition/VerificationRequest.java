@@ -1,8 +1,9 @@
 package io.millrace.partition;
 
 /**
- * The question whether a partition belongs to the ongoing transaction of a producer. Immutable.
+ * A request to verify that a partition belongs to a producer's ongoing transaction. Immutable.
  *
- * @param attempt tells the questions of one partition apart: only the answer to the last one about a producer counts
+ * @param attempt distinguishes the requests of one partition; only the result of the latest request for a producer
+ *     counts
  */
 public record VerificationRequest(long producerId, short producerEpoch, long attempt) {}

@@ -8,10 +8,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The logs that one group commit makes durable: everything that was appended to them when the group was formed.
+ * The logs that one group commit makes durable, up to their ends at the time the group was formed.
  *
- * <p>Formed and finished on the owner's context. In between {@link #forceRemaining} may run on several threads: each ticket is
- * claimed by one of them, and the owner reads the failures only after all have returned.
+ * <p>Formed and finished on the owner's context. In between, {@link #forceRemaining} may run on several threads. Each
+ * ticket is claimed by one of them, and the owner reads the failures only after all have returned.
  */
 final class FlushGroup<M extends FlushMember> {
     private final long beganNanos;
@@ -22,7 +22,7 @@ final class FlushGroup<M extends FlushMember> {
     private final @Nullable Exception[] failures;
     private final AtomicInteger next = new AtomicInteger();
 
-    /** Takes a ticket from each member; one that cannot give any is left out. */
+    /** Takes a ticket from each member, skipping those that cannot provide one. */
     FlushGroup(List<M> due, long nowNanos) {
         beganNanos = nowNanos;
         List<M> taking = new ArrayList<>(due.size());
@@ -46,7 +46,7 @@ final class FlushGroup<M extends FlushMember> {
         return beganNanos;
     }
 
-    /** Bytes of records that were appended since the last flush of each. */
+    /** Returns the record bytes appended since each member's last flush. */
     long sizeBytes() {
         return sizeBytes;
     }
@@ -55,7 +55,7 @@ final class FlushGroup<M extends FlushMember> {
         return tickets.length;
     }
 
-    /** Whether somebody waits for one of the logs; on the owner's context. */
+    /** Returns whether a request is waiting for one of the logs. Runs on the owner's context. */
     boolean awaited() {
         for (M member : members) {
             if (member.flushAwaited()) {
@@ -65,7 +65,7 @@ final class FlushGroup<M extends FlushMember> {
         return false;
     }
 
-    /** Whether other nodes have replicas of one of the logs; on the owner's context. */
+    /** Returns whether one of the logs has replicas on other brokers. Runs on the owner's context. */
     boolean replicated() {
         for (M member : members) {
             if (member.replicated()) {
@@ -79,7 +79,7 @@ final class FlushGroup<M extends FlushMember> {
         return members;
     }
 
-    /** Forces tickets until none is left unclaimed; blocks for the disk. One failing disk does not stop the others. */
+    /** Fsyncs tickets until all are claimed. Blocks on disk I/O. A failure of one does not stop the others. */
     void forceRemaining() {
         for (int i = next.getAndIncrement(); i < tickets.length; i = next.getAndIncrement()) {
             try {
@@ -91,14 +91,14 @@ final class FlushGroup<M extends FlushMember> {
         }
     }
 
-    /** Tells each partition what became of its ticket; on the owner's context. */
+    /** Reports the result of each ticket to its partition. Runs on the owner's context. */
     void finish(long nowNanos) {
         for (int i = 0; i < tickets.length; i++) {
             members.get(i).onFlushed(tickets[i], failureOf(i), nowNanos);
         }
     }
 
-    /** A ticket that no thread came to (the pool refused the work) is not on the disk either. */
+    /** A ticket that no thread ran, because the pool rejected the task, also counts as failed. */
     private @Nullable Exception failureOf(int index) {
         if (forced[index]) {
             return null;

@@ -4,22 +4,22 @@ import io.millrace.storage.FlushTicket;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A partition as the group commits of its owner see it. Owned by the partition's context. */
+/** A partition as a participant in its owner's group commits. Owned by the partition's context. */
 public interface FlushMember {
     FlushState flush();
 
-    /** Whether the partition is about to go to another owner, who flushes it then. */
+    /** Returns whether the partition is about to move to another owner, which will flush it. */
     boolean moving();
 
-    /** Whether other nodes have replicas of it. */
+    /** Returns whether the partition has replicas on other brokers. */
     boolean replicated();
 
-    /** Whether somebody waits for what is not on disk yet. */
+    /** Returns whether a request is waiting for unflushed data. */
     boolean flushAwaited();
 
-    /** Starts a flush of everything appended; empty when there can be none. */
+    /** Starts a flush of everything appended, or returns empty if it cannot. */
     Optional<FlushTicket> beginFlush();
 
-    /** Ends the flush; {@code failure} says why it is not on the disk. */
+    /** Ends the flush. {@code failure} is null if it succeeded. */
     void onFlushed(FlushTicket ticket, @Nullable Exception failure, long nowNanos);
 }

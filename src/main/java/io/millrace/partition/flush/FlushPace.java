@@ -1,29 +1,29 @@
 package io.millrace.partition.flush;
 
 /**
- * How soon one group commit may follow the other. Under a stream of large groups a short wait lets more batches share a force,
- * which costs the processor more than the bytes do; a small group never waits. Measured with 1 KB records, acks=all and six
- * partitions: a quarter less processor time for each byte, and more bytes each second.
+ * Limits the rate of group commits. During a stream of large groups, a short delay lets more batches share an fsync,
+ * which costs more CPU time than the bytes do. A small group is never delayed. Measured with 1 KB records, acks=all and
+ * six partitions: 25% less CPU time per byte, and higher throughput.
  *
- * <p>Owned by the owner's context.
+ * <p>Confined to the owner's context.
  */
 final class FlushPace {
-    /** A group of less is latency, not throughput. */
+    /** Smaller groups are treated as latency-sensitive. */
     private static final long LARGE_GROUP_BYTES = 256L << 10;
 
-    /** Well below what clients have in flight at that rate: with 10 ms they stood still. */
+    /** Well below the time that clients' in-flight requests cover at that rate. With 10 ms, clients stalled. */
     private static final long LARGE_GROUP_INTERVAL_NANOS = 4_000_000;
 
     private long lastBeganNanos;
     private long lastBytes;
 
-    /** Notes that a group of so many bytes begins. */
+    /** Records the start of a group of the given size. */
     void began(long nowNanos, long bytes) {
         lastBeganNanos = nowNanos;
         lastBytes = bytes;
     }
 
-    /** How long the next group has to wait; 0 or less for not at all. */
+    /** Returns how long the next group must wait; 0 or less for no delay. */
     long waitNanos(long nowNanos) {
         return lastBytes < LARGE_GROUP_BYTES ? 0 : lastBeganNanos + LARGE_GROUP_INTERVAL_NANOS - nowNanos;
     }

@@ -7,20 +7,20 @@ import io.millrace.storage.PartitionLog;
 import java.util.Optional;
 
 /**
- * What of a partition is not on disk yet, and whether it is time to change that. Owned by the partition's context.
+ * Tracks a partition's unflushed data and decides when to flush it. Owned by the partition's context.
  *
- * <p>With flush.before.ack an append that somebody waits for is due at once, and the group commit sets the pace: a producer waits
- * for its acknowledgement, a reader for the high watermark. What nobody waits for yet is left to gather for a moment, because
- * forcing costs more processor time than appending. Without flush.before.ack flush.messages and flush.ms decide, and a bound of our
- * own keeps what a restart must scan small.
+ * <p>With flush.before.ack, an append is due immediately if a producer is waiting for its acknowledgment or a consumer
+ * for the high watermark, and the group commit sets the rate. Other appends linger briefly, because an fsync costs more
+ * CPU time than an append. Without flush.before.ack, flush.messages and flush.ms apply, and a built-in limit bounds
+ * what recovery must scan.
  */
 public final class FlushState {
-    /** More than this is flushed in the background even when no setting asks for it, to bound recovery. */
+    /** Beyond this size, data is flushed in the background even if no config requires it, to bound recovery time. */
     private static final long UNFLUSHED_BYTES_MAX = 64L << 20;
 
     private static final long UNFLUSHED_MS_MAX = 5_000;
 
-    /** The same for flush.before.ack, where readers see no more than what was flushed. */
+    /** The corresponding limit with flush.before.ack, where consumers see only flushed data. */
     private static final long UNSEEN_BYTES_MAX = 4L << 20;
 
     private static final long UNSEEN_MS_MAX = 100;
@@ -29,17 +29,17 @@ public final class FlushState {
     private final PartitionLog log;
     private long unflushedBytes;
 
-    /** Since when something waits, as first seen by {@link #due}; meaningful while {@link #waiting}. */
+    /** When {@link #due} first saw unflushed data. Valid only while {@link #waiting}. */
     private long waitingSinceNanos;
 
     private boolean waiting;
 
-    /** When a failed flush may be tried again by a timer; meaningful while {@link #failed}. */
+    /** When a timer may retry a failed flush. Valid only while {@link #failed}. */
     private long retryAtNanos;
 
     private boolean failed;
 
-    /** Whether a reader came to the end of what it may see and there is more. */
+    /** Whether a consumer has reached the end of the visible data while unflushed data exists. */
     private boolean wanted;
 
     private boolean queued;
@@ -57,7 +57,7 @@ public final class FlushState {
         return log.flushedEnd().offset() >= log.logEnd().offset();
     }
 
-    /** Notes that a reader would see more after a flush. */
+    /** Records that a consumer is waiting for a flush. */
     public void want() {
         wanted = true;
     }
@@ -67,9 +67,9 @@ public final class FlushState {
     }
 
     /**
-     * Whether to flush now.
+     * Returns whether to flush now.
      *
-     * @param awaited whether somebody waits for it
+     * @param awaited whether a request is waiting for the flush
      */
     public boolean due(long nowNanos, boolean awaited) {
         if (clean()) {
@@ -90,7 +90,7 @@ public final class FlushState {
                 || FlushPolicy.of(config).due(unflushedMessages, waitedMs);
     }
 
-    /** Whether a timer may flush: one that failed is not tried again at once. */
+    /** Returns whether a timer may flush. A failed flush is retried only after a backoff. */
     public boolean mayRetry(long nowNanos) {
         return !failed || nowNanos - retryAtNanos >= 0;
     }
@@ -111,7 +111,7 @@ public final class FlushState {
         return underWay;
     }
 
-    /** Whether the last flush failed; then only new appends or a timer try again. */
+    /** Returns whether the last flush failed. If so, only a new append or a timer retries it. */
     public boolean failed() {
         return failed;
     }
@@ -125,7 +125,7 @@ public final class FlushState {
         return log.prepareFlush();
     }
 
-    /** Takes {@link #begin} back when it failed. */
+    /** Undoes a {@link #begin} that failed. */
     public void abandon() {
         underWay = false;
         failed = true;
@@ -136,7 +136,7 @@ public final class FlushState {
         failed = false;
     }
 
-    /** Work for the disk that makes the next flushes quick, if there is some. */
+    /** Returns a preallocation task that speeds up later flushes, if one is due. */
     Optional<Runnable> spaceAhead() {
         return log.spaceAhead();
     }

@@ -12,22 +12,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The way a flush group reaches the disk: file by file on a small pool, several files at once when there are many, because a
- * device commits concurrent requests together. Measured with 1,000 dirty files: 9,000 appends/s with two threads, 12,000 with four,
- * 21,000 with eight, 31,000 with sixteen.
+ * Fsyncs the files of a flush group on a small thread pool. Large groups are fsynced in parallel, because a device
+ * commits concurrent requests together. Measured with 1,000 dirty files: 9,000 appends/s with two threads, 12,000 with
+ * four, 21,000 with eight, 31,000 with sixteen.
  *
  * <p>Confined to the owner's context; the pool may be shared.
  */
 public final class Flusher {
     private static final Logger LOG = LoggerFactory.getLogger(Flusher.class);
 
-    /** Threads for a group somebody waits for. They mostly sleep while the device works. */
+    /** Threads for a group that a request is waiting for. They mostly sleep while the device works. */
     private static final int AWAITED_THREADS = 16;
 
-    /** Threads for a group nobody waits for, so that it leaves the processor to the appends. */
+    /** Threads for a background flush. There are fewer, to leave CPU time for appends. */
     private static final int BACKGROUND_THREADS = 4;
 
-    /** Logs that space is prepared for at once; the others are asked again after their next flush. */
+    /** The most logs to preallocate for at once. The others are considered again after their next flush. */
     private static final int PREPARED_MAX = 2;
 
     private final BlockingPool pool;
@@ -39,12 +39,12 @@ public final class Flusher {
         this.meter = meter;
     }
 
-    /** Notes what a group took that is on disk now. */
+    /** Records the metrics of a finished group. */
     void finished(FlushGroup<?> group, long nowNanos) {
         meter.flushed(nowNanos - group.beganNanos(), group.sizeBytes(), group.count());
     }
 
-    /** Completes on the calling context when every ticket was forced or has failed. */
+    /** Completes on the calling context when every ticket has been fsynced or has failed. */
     Future<Void> force(FlushGroup<?> group) {
         int threads = Math.min(group.count(), group.awaited() ? AWAITED_THREADS : BACKGROUND_THREADS);
         Callable<Void> work = () -> {
@@ -58,7 +58,7 @@ public final class Flusher {
         return threads == 1 ? parts.get(0) : Future.join(parts).mapEmpty();
     }
 
-    /** Runs something else that waits for the disk, and that somebody waits for; completes on the calling context. */
+    /** Runs other blocking disk I/O that a request is waiting for. Completes on the calling context. */
     public Future<Void> run(DiskWork work) {
         return pool.run(() -> {
             work.run();
@@ -66,13 +66,13 @@ public final class Flusher {
         });
     }
 
-    /** Work that may wait for the disk, and fail with it. */
+    /** A task that may block on disk I/O or fail with an I/O error. */
     @FunctionalInterface
     public interface DiskWork {
         void run() throws IOException;
     }
 
-    /** Has space prepared for a log that wants some, if not too much else is; nobody waits for it. */
+    /** Preallocates in the background for a log that needs it, unless too many preallocations are in progress. */
     void prepareSpace(FlushState log) {
         if (prepared < PREPARED_MAX) {
             log.spaceAhead().ifPresent(work -> {

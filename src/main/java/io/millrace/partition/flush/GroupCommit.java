@@ -11,19 +11,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The group commits of an owner: what was appended while one is under way makes the next.
+ * Runs the group commits of an owner. Appends made while one group is in flight form the next.
  *
- * <p>Owned by the owner's context. At most one group is under way.
+ * <p>Confined to the owner's context. At most one group is in flight.
  */
 public final class GroupCommit<M extends FlushMember> {
     private static final Logger log = LoggerFactory.getLogger(GroupCommit.class);
 
-    /** So many logs may be waited for within a turn, if they take no longer; see {@link #mayHoldTurn}. */
+    /** The limits on group size and duration for flushing inline, within a duty cycle; see {@link #mayHoldTurn}. */
     private static final int HOLDING_TURN_MAX = 3;
 
     private static final long HOLDING_TURN_NANOS_MAX = 2_000_000;
 
-    /** The same for logs that others copy. */
+    /** The corresponding limits for replicated logs. */
     private static final int REPLICATED_HOLDING_TURN_MAX = 8;
 
     private static final long REPLICATED_HOLDING_TURN_NANOS_MAX = 10_000_000;
@@ -36,23 +36,25 @@ public final class GroupCommit<M extends FlushMember> {
     private final List<M> due = new ArrayList<>();
     private final Promise<Void> stopped = Promise.promise();
 
-    /** From the beginning of a group until this context hears of its end, which is later than the last force. */
+    /** True from the start of a group until this context is notified of its end, which is after the last fsync. */
     private boolean underWay;
 
     /** Whether a timer will start the next group. */
     private boolean gathering;
 
-    /** What the last group took; the first one goes to other threads. */
+    /** The duration of the last group. The initial value sends the first group to the pool. */
     private long lastNanos = Long.MAX_VALUE;
 
     private boolean stopping;
 
-    /** Groups that came to an end, and how many had when {@link #movesOn} was asked last. */
+    /** The number of finished groups, and its value at the last call to {@link #movesOn}. */
     private long endedCount;
 
     private long endedCountSeen;
 
-    /** @param finished told of the members of each group on the owner's context, once its partitions know what became of it */
+    /**
+     * @param finished receives the members of each group on the owner's context, after they have received their results
+     */
     public GroupCommit(Vertx vertx, Clock clock, Flusher flusher, Consumer<List<M>> finished) {
         this.vertx = vertx;
         this.clock = clock;
@@ -60,7 +62,7 @@ public final class GroupCommit<M extends FlushMember> {
         this.finished = finished;
     }
 
-    /** Makes a partition part of the next group. */
+    /** Adds a partition to the next group. */
     public void queue(M member) {
         if (!member.flush().queued()) {
             member.flush().queue(true);
@@ -75,7 +77,7 @@ public final class GroupCommit<M extends FlushMember> {
         }
     }
 
-    /** Starts the next group, unless there is none, or one is under way, or it is too soon. */
+    /** Starts the next group, unless it is empty, another is in flight, or the rate limit delays it. */
     public void start() {
         due.removeIf(this::leftToNextOwner);
         if (due.isEmpty() || underWay || gather()) {
@@ -102,16 +104,18 @@ public final class GroupCommit<M extends FlushMember> {
                 finish(group);
                 start();
             } finally {
-                endIfStopped(); // Also after a bug: whoever stops the owner waits for it.
+                endIfStopped(); // Even after a bug, because the owner's shutdown waits for it.
             }
         });
     }
 
     /**
-     * Whether the owner waits for this group itself, if it takes no longer than the last one; then what comes meanwhile makes the
-     * next group. A few logs are on the disk before other threads are awake: 1.2 to 1.7 times the records for one or two. Of more,
-     * appends that go on beside the disk bring 10 % more; but not where others copy the records: there the fewer threads take part
-     * the better, and three nodes take a sixth less processor time.
+     * Returns whether the owner should flush this group inline, assuming that it takes as long as the last one. Appends
+     * that arrive in the meantime form the next group.
+     *
+     * <p>A few logs can be fsynced faster than other threads wake up: with one or two logs, throughput is 1.2 to 1.7
+     * times as high. With more logs, overlapping appends with the fsync gains 10%. For replicated logs, however, fewer
+     * threads are better: three brokers use a sixth less CPU time.
      */
     private boolean mayHoldTurn(FlushGroup<M> group) {
         return group.replicated()
@@ -119,7 +123,7 @@ public final class GroupCommit<M extends FlushMember> {
                 : group.count() <= HOLDING_TURN_MAX && lastNanos < HOLDING_TURN_NANOS_MAX;
     }
 
-    /** Whether no group is under way, or one has come to an end since this was asked last. */
+    /** Returns whether no group is in flight, or one has finished since the last call. */
     public boolean movesOn() {
         boolean moves = !underWay || endedCount != endedCountSeen;
         endedCountSeen = endedCount;
@@ -138,7 +142,7 @@ public final class GroupCommit<M extends FlushMember> {
         finished.accept(group.members());
     }
 
-    /** Whether the next group still waits for company; sees to it that it starts after that. */
+    /** Returns whether the next group must linger for more appends, and if so schedules its start. */
     private boolean gather() {
         long waitNanos = stopping ? 0 : pace.waitNanos(clock.nowNanos());
         if (waitNanos > 0 && !gathering) {
@@ -158,7 +162,10 @@ public final class GroupCommit<M extends FlushMember> {
         return member.moving();
     }
 
-    /** Flushes what is queued without gathering; completes when no group is under way. One that failed is not due again. */
+    /**
+     * Flushes the queued partitions without lingering. Completes when no group is in flight. A failed flush is not
+     * retried.
+     */
     public Future<Void> stop() {
         stopping = true;
         gathering = false;

@@ -10,8 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Whether the disk takes this partition's writes and forces, said in the log when it changes and not for every record. Owned by
- * the partition's context; {@link #failing} is for any thread.
+ * Tracks whether a partition's writes and fsyncs succeed. Logs changes of state rather than every failure. Owned by the
+ * partition's context; any thread may call {@link #failing}.
  */
 public final class StorageHealth {
     private static final Logger log = LoggerFactory.getLogger(StorageHealth.class);
@@ -21,7 +21,9 @@ public final class StorageHealth {
     private final PartitionLog partitionLog;
     private volatile boolean writesFail;
 
-    /** Whether the log's last word on writes is that they fail; a disk with room for a probe may still have none for records. */
+    /**
+     * Whether the last logged state is that writes fail. A disk with space for a probe may still have none for records.
+     */
     private boolean toldOfWrites;
 
     private volatile boolean forcesFail;
@@ -29,14 +31,14 @@ public final class StorageHealth {
     /** Whether the last failure was caused by the open file limit rather than by the disk. */
     private volatile boolean outOfDescriptors;
 
-    /** Not before this, the disk is tried again; meaningful while writes fail. */
+    /** The earliest time of the next disk probe. Valid only while writes fail. */
     private long nextProbeMs;
 
     public StorageHealth(PartitionLog partitionLog) {
         this.partitionLog = partitionLog;
     }
 
-    /** What the disk does not do any more, as the part of a sentence; empty when it is well. */
+    /** Describes the disk failure as a sentence fragment, or returns empty if the disk is healthy. */
     public Optional<String> failing() {
         if (outOfDescriptors && (writesFail || forcesFail)) {
             return Optional.of(
@@ -49,10 +51,10 @@ public final class StorageHealth {
     }
 
     /**
-     * Tries from time to time whether a disk that refused writes takes them again, for a log that nothing is written to: nobody would
-     * find out otherwise, and the replica would stay out of the in-sync set.
+     * Periodically probes a disk that rejected writes. Without this, the recovery would go unnoticed on an idle log,
+     * and the replica would stay out of the ISR.
      *
-     * @return whether it has just turned out to take them
+     * @return whether the disk has just recovered
      */
     public boolean healed(long nowMs) {
         if (!writesFail || nowMs < nextProbeMs) {
@@ -105,7 +107,7 @@ public final class StorageHealth {
         return refusal;
     }
 
-    /** What a client hears when the disk did not do something. */
+    /** Returns the client error for a failed disk operation. */
     public Refusal refusal(String what, Exception failure) {
         return new Refusal(
                 Refusal.Reason.STORAGE_ERROR,

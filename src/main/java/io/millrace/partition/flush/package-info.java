@@ -1,6 +1,6 @@
 /**
- * How the logs of an owner reach the disk: when one is due, the group commits that force several together, and whether the disk takes
- * what it is given. May use common, config, metrics, partition.waiting and storage.
+ * Flushing of an owner's logs: when a flush is due, group commits that fsync several logs together, and disk health.
+ * May use common, config, metrics, partition.waiting and storage.
  */
 @NullMarked
 package io.millrace.partition.flush;

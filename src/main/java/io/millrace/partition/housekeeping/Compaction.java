@@ -26,10 +26,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Rounds of log compaction: the owner plans, a cleaner thread does the work, the owner puts the result in place.
+ * Runs rounds of log compaction: the owner plans, a cleaner thread compacts, and the owner swaps in the result.
  *
- * <p>Owned by the context that runs the rounds. Within a log directory one partition follows the other, because they share a
- * checkpoint; directories go on side by side, as far as the cleaner threads allow.
+ * <p>Owned by the context that runs the rounds. The partitions of one log directory are compacted sequentially, because
+ * they share a checkpoint. Directories are processed in parallel, up to the number of cleaner threads.
  */
 final class Compaction {
     private static final Logger log = LoggerFactory.getLogger(Compaction.class);
@@ -41,22 +41,22 @@ final class Compaction {
     private final long mapBytes;
     private final Map<Path, CleanerCheckpoint> checkpoints = new HashMap<>();
 
-    /** Whose the checkpoints' entries are: a checkpoint knows names only, and a name may come back for another topic. */
+    /** The topic ID of each checkpoint entry. A checkpoint stores only names, and a new topic may reuse a name. */
     private final Map<TopicPartition, TopicId> topicIds = new HashMap<>();
 
-    /** Partitions whose last compaction failed, so that it is said once and not every round. */
+    /** Partitions whose last compaction failed, so that the failure is logged once rather than every round. */
     private final Set<HostedPartition> failing = new HashSet<>();
 
     /** Whether the last round compacted anything. */
     private boolean progressed;
 
-    /** Set once, by {@link #stop}; the cleaner threads look at it with every batch. */
+    /** Set once, by {@link #stop}. The cleaner threads check it for every batch. */
     private volatile boolean stopping;
 
     /**
-     * Makes the compaction of one node.
+     * Creates the compaction scheduler of a broker.
      *
-     * @param mapBytes memory for keys, for each cleaner thread
+     * @param mapBytes the offset map size of each cleaner thread
      */
     Compaction(Context context, Clock clock, PartitionDirectory directory, BlockingPool cleaners, long mapBytes) {
         this.context = context;
@@ -66,7 +66,7 @@ final class Compaction {
         this.mapBytes = mapBytes;
     }
 
-    /** Compacts what is worth it; called on {@link #context}, and again only after the returned future completed. */
+    /** Compacts all logs that are due. Call on {@link #context}, and only after the previous round has completed. */
     Future<Void> round() {
         progressed = false;
         List<HostedPartition> all = directory.all();
@@ -86,12 +86,15 @@ final class Compaction {
         return Future.join(rounds).mapEmpty();
     }
 
-    /** Whether the next round should start without a pause: a round ends early for a log whose keys fill the map. */
+    /**
+     * Returns whether the next round should start without a backoff. A round ends early for a log whose keys fill the
+     * offset map.
+     */
     boolean mayHaveWork() {
         return progressed;
     }
 
-    /** Makes a round that is under way end early, at the next batch. */
+    /** Aborts the current round at the next batch. */
     void stop() {
         stopping = true;
     }
@@ -106,7 +109,7 @@ final class Compaction {
         });
     }
 
-    /** Takes logs that are gone out of the checkpoint, also those whose name another topic has now. */
+    /** Removes deleted logs from the checkpoint, including those whose name a new topic has reused. */
     private Future<Void> forgetOthers(CleanerCheckpoint checkpoint, List<HostedPartition> partitions) {
         Set<TopicPartition> same = new HashSet<>();
         for (HostedPartition hosted : partitions) {
@@ -148,7 +151,7 @@ final class Compaction {
                 });
     }
 
-    /** Whether a compaction ended because there was no more reason for it. */
+    /** Returns whether a compaction ended because it was no longer needed, rather than because of an error. */
     private static boolean isOrderly(Throwable failure) {
         return failure instanceof SegmentGone || failure instanceof LogCleaner.Stopped;
     }

@@ -19,15 +19,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The node's regular work on its logs: checkpoints, removal of files whose delay has passed, the search for damage, compaction. (Retention and flushes
- * by time are the owners' own.)
+ * Runs the broker's periodic log maintenance: checkpoints, delayed file deletion, scrubbing and compaction. Retention
+ * and time-based flushes are run by the partition owners.
  *
- * <p>Owned by the context that made it. A job starts again only some time after its last run has ended.
+ * <p>Owned by the context that created it. Each job is rescheduled with a delay after its last run has ended.
  */
 public final class Housekeeping {
     private static final Logger log = LoggerFactory.getLogger(Housekeeping.class);
 
-    /** How often to look whether so much was forced that the checkpoint should not wait for its interval. */
+    /** How often to check whether enough data was flushed to warrant an early checkpoint. */
     private static final long BACKLOG_CHECK_MS = 1_000;
 
     private static final long REMOVAL_MS = 1_000;
@@ -42,16 +42,17 @@ public final class Housekeeping {
     private final Compaction compaction;
     private final Scrubbing scrubbing;
 
-    /** Last run of each job, ended or not. Confined to {@link #control}, as all below. */
+    /** The latest run of each job, finished or not. Confined to {@link #control}, like all fields below. */
     private final Map<String, Future<Void>> runs = new HashMap<>();
 
     private boolean stopped;
 
     /**
-     * Makes the housekeeping of one node, not started yet.
+     * Creates the housekeeping of a broker, without starting it.
      *
-     * @param config what the node was started with
-     * @param compactionPauseMs asked before each pause of compaction, which may be changed while the node runs
+     * @param config the broker's startup config
+     * @param compactionPauseMs supplies the compaction backoff, which can change at runtime and is read before each
+     *     backoff
      */
     public Housekeeping(
             Vertx vertx,
@@ -102,7 +103,7 @@ public final class Housekeeping {
         });
     }
 
-    /** Starts no job any more and calls compaction off; completes when the jobs under way have ended. */
+    /** Stops scheduling jobs and aborts compaction. Completes when the running jobs have ended. */
     public Future<Void> stop() {
         return Future.future(promise -> control.runOnContext(ignored -> {
             stopped = true;
@@ -121,7 +122,7 @@ public final class Housekeeping {
         });
     }
 
-    /** On its own, because a full disk takes no checkpoint before something is removed. */
+    /** A separate job, because a full disk cannot store a checkpoint until files are deleted. */
     private Future<Void> removeFiles() {
         return files.run(() -> {
             logs.deleteExpiredFiles();

@@ -9,7 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has partitions spread over as many owners as the cluster's settings say for this node. Thread-safe because {@code PartitionVerticles} is.
+ * Resizes the pool of partition owners to the number that is configured for this broker. Thread-safe because {@code
+ * PartitionVerticles} is.
  */
 public final class InstanceScaling implements ImageListener {
     private static final Logger log = LoggerFactory.getLogger(InstanceScaling.class);
@@ -18,16 +19,16 @@ public final class InstanceScaling implements ImageListener {
     private final ToIntFunction<ClusterImage> wanted;
 
     /**
-     * Follows the images it is told.
+     * Creates the listener.
      *
-     * @param wanted number of owners under an image
+     * @param wanted returns the number of owners for a metadata image
      */
     public InstanceScaling(PartitionVerticles verticles, ToIntFunction<ClusterImage> wanted) {
         this.verticles = verticles;
         this.wanted = wanted;
     }
 
-    /** Does not wait for the partitions to move: a disk that hangs under one of them must not hold the metadata up. */
+    /** Does not wait for the partitions to move, so that a stalled disk cannot block metadata updates. */
     @Override
     public Future<Void> onImage(ClusterImage previous, ClusterImage current) {
         int count = wanted.applyAsInt(current);

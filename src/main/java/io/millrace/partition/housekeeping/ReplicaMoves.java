@@ -19,10 +19,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Moves replicas between the log directories of this node while they are served: a worker lets a copy follow the log until
- * little is missing, then the partition's owner copies the rest and goes over to it.
+ * Moves replicas between this broker's log directories while they are online. A worker copies the log until the future
+ * replica has nearly caught up. The partition's owner then copies the rest and switches to it.
  *
- * <p>Owned by the context that made it. Moves are carried out by one worker, so that they leave the disks to the clients.
+ * <p>Owned by the context that created it. A single worker performs all moves, to leave disk bandwidth for clients.
  */
 public final class ReplicaMoves {
     private static final Logger log = LoggerFactory.getLogger(ReplicaMoves.class);
@@ -38,9 +38,9 @@ public final class ReplicaMoves {
     private volatile boolean stopping;
 
     /**
-     * Makes the moves of one node.
+     * Creates the replica mover of a broker.
      *
-     * @param bytesPerSecond how fast to copy now ({@code replica.alter.log.dirs.io.max.bytes.per.second})
+     * @param bytesPerSecond supplies the current rate limit ({@code replica.alter.log.dirs.io.max.bytes.per.second})
      */
     public ReplicaMoves(Vertx vertx, LogMoves moves, LongSupplier bytesPerSecond) {
         this.vertx = vertx;
@@ -51,16 +51,16 @@ public final class ReplicaMoves {
     }
 
     /**
-     * Begins to move a replica, instead of where it is moving now; to where it is already ends such a move.
+     * Starts moving a replica, replacing any move in progress. A move to the current directory only cancels that move.
      *
-     * @return completes when the move has begun, with a failure when the directory cannot take it
+     * @return completes when the move has started, or fails if the directory cannot accept it
      */
     public Future<Void> move(HostedPartition hosted, Path target) {
         return Future.future(
                 promise -> context.runOnContext(ignored -> begin(hosted, target).onComplete(promise)));
     }
 
-    /** Begins the moves again that the last stop or crash of this node interrupted; hosted partitions only. */
+    /** Restarts the moves of hosted partitions that the last shutdown or crash interrupted. */
     public void resume(PartitionDirectory directory) {
         moves.interrupted()
                 .forEach((partition, target) -> directory.all().stream()
@@ -72,7 +72,7 @@ public final class ReplicaMoves {
                         }));
     }
 
-    /** Ends all moves where they are; the next start begins them again. */
+    /** Stops all moves. The next startup restarts them. */
     public Future<Void> stop() {
         stopping = true;
         moves.all().forEach(FutureReplica::cancel);
@@ -103,7 +103,7 @@ public final class ReplicaMoves {
                 });
     }
 
-    /** The copy is removed by who works on it; this is what must have happened before somebody hears that the move is off. */
+    /** Persists a cancellation, which must happen before it is reported. The worker deletes the copy. */
     private Future<Void> forget(FutureReplica copy) {
         return copier.run(() -> {
             moves.forget(copy);
@@ -139,7 +139,7 @@ public final class ReplicaMoves {
     private Future<Void> giveUp(HostedPartition hosted, FutureReplica copy, Throwable failure) {
         if (stopping
                 || !moves.find(hosted.topicPartition()).filter(copy::equals).isPresent()) {
-            return Future.succeededFuture(); // The next start goes on, or it was given up already.
+            return Future.succeededFuture(); // The next startup restarts the move, or it was already canceled.
         }
         if (!copy.isCancelled()) {
             log.warn(

@@ -17,11 +17,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads records again to find what the disk has damaged, as fast as {@code log.scrub.bytes.per.second} allows: soon after the
- * start those that were there, then all of them every {@code log.scrub.interval.ms}. What it finds the partitions see in their
- * logs.
+ * Scrubs logs for disk corruption at up to {@code log.scrub.bytes.per.second}: pre-existing records soon after startup,
+ * then all records every {@code log.scrub.interval.ms}. Findings are recorded in each log, where the partition picks
+ * them up.
  *
- * <p>Owned by the context that runs the steps, which follow each other; only the reading visits a worker.
+ * <p>Owned by the context that runs the steps, which are sequential. Only the reads run on a worker.
  */
 final class Scrubbing {
     static final long STEP_INTERVAL_MS = 100;
@@ -34,7 +34,7 @@ final class Scrubbing {
     private final long stepBytes;
     private final long intervalNanos;
 
-    /** Logs that this round has not come to. */
+    /** The logs that remain to be scrubbed in this round. */
     private final Deque<PartitionLog> left = new ArrayDeque<>();
 
     private @Nullable LogScrub current;
@@ -50,7 +50,7 @@ final class Scrubbing {
         this.nextRoundNanos = clock.nowNanos();
     }
 
-    /** Reads on, if a round is under way or due. */
+    /** Runs the next step, if a round is in progress or due. */
     Future<Void> step() {
         if (current == null && left.isEmpty()) {
             if (clock.nowNanos() - nextRoundNanos < 0) {

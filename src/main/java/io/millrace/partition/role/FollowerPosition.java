@@ -4,19 +4,19 @@ import io.millrace.cluster.PartitionRegistration;
 import io.millrace.replica.FetchPoint;
 
 /**
- * Where a follower stands, for whoever fetches for it. Immutable; the owner publishes a new one when something moved.
+ * A follower's state, as needed by the replica fetcher. Immutable; the owner publishes a new one on each change.
  *
- * @param leader node to fetch from, or {@link PartitionRegistration#NO_LEADER}: then nothing is fetched
- * @param point end of the follower's log, which is what to ask the leader about
- * @param acknowledgedEnd end of what the leader may count on: on this node's disk where the topic asks for that, {@link #NOTHING}
- *     while that disk takes no writes or has damaged what it had
- * @param logStart first offset that this node would have as a leader, also after a crash
+ * @param leader the broker to fetch from, or {@link PartitionRegistration#NO_LEADER} to fetch nothing
+ * @param point the end of the follower's log, as sent in the fetch request
+ * @param acknowledgedEnd the end offset that the leader may count as replicated, which is the flushed end if the topic
+ *     requires it; {@link #NOTHING} while the disk rejects writes or the log is corrupt
+ * @param logStart the log start offset that this replica would have as leader, even after a crash
  */
 public record FollowerPosition(int leader, FetchPoint point, long acknowledgedEnd, long highWatermark, long logStart) {
-    /** Acknowledges so little that a replica with a bad disk is never taken for one in sync. */
+    /** Acknowledges nothing, so that a replica with a failing disk is never considered in sync. */
     public static final long NOTHING = -1;
 
-    /** Position of a partition that does not follow anybody. */
+    /** The state of a replica that is not following a leader. */
     public static final FollowerPosition NONE =
             new FollowerPosition(PartitionRegistration.NO_LEADER, new FetchPoint(0, 0, FetchPoint.NO_EPOCH), 0, 0, 0);
 
@@ -24,7 +24,7 @@ public record FollowerPosition(int leader, FetchPoint point, long acknowledgedEn
         return leader != PartitionRegistration.NO_LEADER;
     }
 
-    /** Whether there are records that the leader may count on only after a flush. */
+    /** Returns whether some records can be acknowledged only after a flush. */
     public boolean flushing() {
         return acknowledgedEnd < point.fetchOffset();
     }

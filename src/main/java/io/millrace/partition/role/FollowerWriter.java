@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes a follower's log like its leader's: appends what comes next, cuts what the leader does not have, begins anew where the
- * leader begins. Owned by the partition's context.
+ * Applies fetch responses to a follower's log: appends new records, truncates a diverging tail, or restarts at the
+ * leader's log start offset. Owned by the partition's context.
  */
 public final class FollowerWriter {
     private static final Logger log = LoggerFactory.getLogger(FollowerWriter.class);
@@ -35,7 +35,7 @@ public final class FollowerWriter {
         this.health = health;
     }
 
-    /** Applies an answer; false when it is about another term or another end of this log. */
+    /** Applies a fetch response. The result is false if it is for another leader epoch or log end offset. */
     public Outcome<Boolean> apply(FollowerState state, LeaderAnswer answer) {
         if (!state.admits(answer.point(), lastEpoch())) {
             return Outcome.done(false);
@@ -55,7 +55,10 @@ public final class FollowerWriter {
         }
     }
 
-    /** Whether the leader may count on this replica: not on one whose disk would not take the next record, or has damaged others. */
+    /**
+     * Returns whether this replica may acknowledge records. It may not if its disk rejects writes or its log is
+     * corrupt.
+     */
     public boolean vouches() {
         return health.failing().isEmpty() && partitionLog.damage().first().isEmpty();
     }
@@ -69,7 +72,7 @@ public final class FollowerWriter {
     }
 
     private Outcome<Boolean> append(FollowerState state, LeaderAnswer.Records answer) throws IOException {
-        followStart(state, answer); // First: it may be what makes room for the records.
+        followStart(state, answer); // First, because it may free disk space for the records.
         ByteBuffer records = answer.records();
         long start = partitionLog.logStartOffset();
         boolean within = beginWithin(state, records);
@@ -111,8 +114,9 @@ public final class FollowerWriter {
     }
 
     /**
-     * Has an empty log begin with the first batch where that one begins before it: the leader's log starts in the middle of a batch, because
-     * the records before were deleted. They are deleted here again as soon as the batch is in the log.
+     * Restarts an empty log at the first batch's base offset if that is below the log's start. This happens when
+     * DeleteRecords has moved the leader's log start offset into a batch. The start offset is advanced again as soon as
+     * the batch is appended.
      */
     private boolean beginWithin(FollowerState state, ByteBuffer records) throws IOException {
         long next = partitionLog.logEnd().offset();
@@ -129,8 +133,8 @@ public final class FollowerWriter {
     }
 
     /**
-     * End of the whole batches that go into the log together: as many as fit the active segment, so that segments end where the
-     * leader's do. A last batch that was cut by the bound of the fetch is left out.
+     * Returns the end of the complete batches to append together: as many as fit in the active segment, so that
+     * segments roll where the leader's do. A trailing partial batch, caused by the fetch size limit, is excluded.
      */
     private int endOfPiece(ByteBuffer records) {
         int end = records.position();
@@ -149,7 +153,7 @@ public final class FollowerWriter {
         return end;
     }
 
-    /** Drops everything from the damage in this log on, so that the leader sends it again. */
+    /** Truncates the log at its first corruption, so that the records are fetched again. */
     public void cutDamage(FollowerState state) {
         try {
             partitionLog.cutDamage();
@@ -159,7 +163,7 @@ public final class FollowerWriter {
         }
     }
 
-    /** Where the log is cut when its leader says that the logs part. */
+    /** Returns the truncation offset for a diverging epoch response. */
     public long cutAt(FollowerState state, LeaderAnswer.Diverging answer) {
         Optional<EpochAndEnd> own = partitionLog
                 .endOffsetForEpoch(answer.epoch())

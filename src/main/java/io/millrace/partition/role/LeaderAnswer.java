@@ -4,12 +4,12 @@ import io.millrace.replica.FetchPoint;
 import java.nio.ByteBuffer;
 
 /**
- * What a leader told a follower about one partition. Immutable but for the position of {@code records}.
+ * A leader's fetch response for one partition. Immutable except for the position of {@code records}.
  *
- * <p>Every answer repeats the question: an answer to another one is dropped.
+ * <p>Each response carries the fetch position of its request, so that stale responses can be dropped.
  */
 public sealed interface LeaderAnswer {
-    /** The question that is answered. */
+    /** Returns the fetch position of the request. */
     FetchPoint point();
 
     /** Record bytes it carries. */
@@ -18,9 +18,9 @@ public sealed interface LeaderAnswer {
     }
 
     /**
-     * The logs agree up to the fetch offset; this comes next, possibly nothing.
+     * The logs match up to the fetch offset, and these records, possibly none, come next.
      *
-     * @param records whole batches, which belong to the receiver; one that is cut at the end is left out
+     * @param records batches that the receiver now owns; a trailing partial batch is ignored
      */
     record Records(FetchPoint point, long highWatermark, long logStartOffset, ByteBuffer records)
             implements LeaderAnswer {
@@ -30,9 +30,12 @@ public sealed interface LeaderAnswer {
         }
     }
 
-    /** The logs part: the leader's largest epoch not above the follower's last one, and where it ends at the leader. */
+    /**
+     * The logs diverge. Holds the leader's largest epoch at or below the follower's last epoch, and its end offset on
+     * the leader.
+     */
     record Diverging(FetchPoint point, int epoch, long endOffsetExclusive) implements LeaderAnswer {}
 
-    /** The leader's log has no such offset. */
+    /** The fetch offset is outside the leader's log. */
     record OutOfRange(FetchPoint point, long logStartOffset, long logEndOffset) implements LeaderAnswer {}
 }

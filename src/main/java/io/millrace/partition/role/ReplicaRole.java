@@ -3,16 +3,18 @@ package io.millrace.partition.role;
 import io.millrace.replica.FollowerState;
 import io.millrace.replica.LeaderState;
 
-/** What this node is to a partition in one term. Owned by the partition's context, as the state in it is. */
+/**
+ * This broker's role for a partition in one leader epoch. The role and its state are owned by the partition's context.
+ */
 public sealed interface ReplicaRole {
     int leaderEpoch();
 
-    /** First offset of the term at its leader; 0 at followers, which do not know it. */
+    /** Returns the start offset of the leader epoch on the leader, or 0 on a follower, which does not know it. */
     long epochStartOffset();
 
     long highWatermark();
 
-    /** This node takes appends and serves followers. */
+    /** This broker accepts appends and serves followers. */
     record Leading(LeaderState state) implements ReplicaRole {
         @Override
         public int leaderEpoch() {
@@ -30,7 +32,7 @@ public sealed interface ReplicaRole {
         }
     }
 
-    /** This node copies the log of {@code leader}, or waits while there is none. */
+    /** This broker replicates from {@code leader}, or waits while there is no leader. */
     record Following(FollowerState state, int leader) implements ReplicaRole {
         @Override
         public int leaderEpoch() {

@@ -9,10 +9,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What this node is to a partition now: its role in the present term, and why clients of the leader are not served, if they are
- * not. Owned by the partition's context.
+ * The state of this broker's replica of a partition: its role in the current leader epoch, and the reason why it does
+ * not serve clients, if any. Owned by the partition's context.
  *
- * <p>Invariants: the term never goes back; what is down stays closed; what is retired stays down.
+ * <p>Invariants: the leader epoch never decreases; a replica that is down stays closed; a retired replica stays down.
  */
 public final class ReplicaState {
     private final PartitionLog log;
@@ -20,7 +20,7 @@ public final class ReplicaState {
     private Term term;
     private ReplicaRole role;
 
-    /** Set while clients of the leader are not served: another node leads, removed, offline, shutting down. */
+    /** Set while clients are not served: another broker leads, or the replica is removed, offline or shutting down. */
     private @Nullable Refusal closed;
 
     private boolean down;
@@ -33,7 +33,10 @@ public final class ReplicaState {
         this.closed = term.closed(log.topicPartition()).orElse(null);
     }
 
-    /** What a lone replica has on its disk is committed; with others only they can tell, or what was written down of their word. */
+    /**
+     * For a sole replica, everything on disk is committed. Otherwise only the checkpointed high watermark is known
+     * until the other replicas report.
+     */
     private long firstHighWatermark(Term term) {
         return term.alone() ? log.flushedEnd().offset() : log.highWatermark();
     }
@@ -49,12 +52,12 @@ public final class ReplicaState {
                 new FollowerState(term.leaderEpoch(), Math.min(highWatermark, logEnd), logEnd), term.leader());
     }
 
-    /** What the cluster said last about this partition. */
+    /** Returns the partition's latest leadership metadata. */
     public Term term() {
         return term;
     }
 
-    /** Takes newer word about the present term. */
+    /** Applies newer metadata within the current leader epoch. */
     public void adopt(Term newer) {
         term = newer;
     }
@@ -71,7 +74,7 @@ public final class ReplicaState {
         return role.highWatermark();
     }
 
-    /** The state of the term in which this node leads; only while this partition is not closed. */
+    /** Returns the leader state. Valid only while this partition is not closed. */
     public LeaderState leader() {
         Invariants.check(
                 role instanceof ReplicaRole.Leading, "this node does not lead in epoch %d", role.leaderEpoch());
@@ -82,25 +85,25 @@ public final class ReplicaState {
         return closed == null;
     }
 
-    /** What clients of the leader hear instead of being served. */
+    /** Returns the error for client requests, if they are not served. */
     public Optional<Refusal> closed() {
         return Optional.ofNullable(closed);
     }
 
-    /** Whether this partition is removed, offline or shutting down, so that nothing changes it any more. */
+    /** Returns whether this partition is removed, offline or shutting down, and so no longer changes. */
     public boolean down() {
         return down;
     }
 
-    /** Whether this partition is gone for good. */
+    /** Returns whether this partition is permanently removed. */
     public boolean retired() {
         return retired;
     }
 
-    /** Takes the role that {@code term} gives to this node; the high watermark goes along. */
+    /** Assumes the role that {@code term} assigns to this broker, carrying over the high watermark. */
     public void begin(Term term, long nowMs) {
         this.term = term;
-        // Only a log that had to begin anew, at what is in the object store, does not hold the high watermark.
+        // The high watermark is outside the log only if the log was restarted at the end of tiered storage.
         long committed = Math.max(
                 log.logStartOffset(),
                 Math.min(role.highWatermark(), log.logEnd().offset()));
@@ -108,12 +111,12 @@ public final class ReplicaState {
         closed = term.closed(log.topicPartition()).orElse(null);
     }
 
-    /** Whether this node leads now and copies the records from another cluster. */
+    /** Returns whether this broker leads the partition and mirrors it from another cluster. */
     public boolean mirroring() {
         return open() && term.mirroring();
     }
 
-    /** What producers hear of a partition whose records come from another cluster; empty where they may write. */
+    /** Returns the error for producers if this is a mirror partition, or empty if they may write. */
     public Optional<Refusal> notForProducers() {
         String topic = log.topicPartition().topic();
         return term.mirrorOf()
@@ -125,9 +128,10 @@ public final class ReplicaState {
     }
 
     /**
-     * The log of a mirror was cut, or begins anew, because the one at its source did: the term goes on with what is left.
+     * Resets the role after a mirror's log was truncated or restarted to match its source. The leader epoch is
+     * unchanged.
      *
-     * @param highWatermark how much of that is committed
+     * @param highWatermark the high watermark of the remaining log
      */
     public void restart(long highWatermark, long nowMs) {
         role = roleIn(term, highWatermark, nowMs);

@@ -6,12 +6,13 @@ import io.millrace.common.TopicPartition;
 import java.util.Optional;
 
 /**
- * What the cluster says about the leadership of a partition, seen from this node. Immutable.
+ * A partition's leadership metadata, from this broker's point of view. Immutable.
  *
- * @param mirrorOf where the leader gets the records from, for people; empty where producers write them. It changes with a new term only
+ * @param mirrorOf a human-readable name of the mirror source, or empty if producers write to the partition; changes
+ *     only with the leader epoch
  */
 public record Term(int nodeId, PartitionRegistration registration, Optional<String> mirrorOf) {
-    /** A partition that producers write to. */
+    /** Creates the metadata of a partition that is not a mirror. */
     public Term(int nodeId, PartitionRegistration registration) {
         this(nodeId, registration, Optional.empty());
     }
@@ -28,12 +29,12 @@ public record Term(int nodeId, PartitionRegistration registration, Optional<Stri
         return leader() == nodeId;
     }
 
-    /** Whether this node copies the records from another cluster. */
+    /** Returns whether this broker mirrors the records from another cluster. */
     public boolean mirroring() {
         return leading() && mirrorOf.isPresent();
     }
 
-    /** Whether others have all that is committed, if this node has. */
+    /** Returns whether another replica is in sync, and so has all committed records. */
     public boolean othersInSync() {
         return registration.isr().stream().anyMatch(node -> node != nodeId);
     }
@@ -42,12 +43,12 @@ public record Term(int nodeId, PartitionRegistration registration, Optional<Stri
         return registration.isr().contains(nodeId);
     }
 
-    /** Whether this node alone holds the partition, so that what its disk has is committed. */
+    /** Returns whether this broker has the only replica, so that everything on its disk is committed. */
     public boolean alone() {
         return registration.replicas().size() == 1;
     }
 
-    /** What clients of the leader hear from this node in this term; empty when it leads. */
+    /** Returns the error for client requests in this leader epoch, or empty if this broker is the leader. */
     Optional<Refusal> closed(TopicPartition partition) {
         if (leading()) {
             return Optional.empty();

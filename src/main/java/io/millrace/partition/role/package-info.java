@@ -1,6 +1,6 @@
 /**
- * What this node is to a partition in one term, leader or follower, and how a follower's log becomes like its leader's. May use
- * cluster, common, config, partition.flush, record, replica, storage and storage.producer.
+ * A replica's role in a leader epoch, leader or follower, and how a follower applies its leader's fetch responses. May
+ * use cluster, common, config, partition.flush, record, replica, storage and storage.producer.
  */
 @NullMarked
 package io.millrace.partition.role;

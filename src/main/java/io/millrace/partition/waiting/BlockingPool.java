@@ -9,28 +9,31 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * A few threads for work that blocks on files, whose end can be waited for. Closing Vert.x interrupts its workers, and an interrupt
- * closes the file a thread is at for everybody: so a node drains its pools first.
+ * A small thread pool for blocking file I/O that can be drained. Closing Vert.x interrupts its workers, and an
+ * interrupt closes a file channel for all of its users, so a broker drains its pools first.
  *
- * <p>Thread-safe because the count of users is atomic. Invariant: once the count is zero it stays zero, and no work runs.
+ * <p>Thread-safe because the user count is atomic. Invariant: once the count reaches zero it stays zero, and no task
+ * runs.
  */
 public final class BlockingPool {
     private final String name;
     private final WorkerExecutor workers;
     private final Promise<Void> drained = Promise.promise();
 
-    /** Pieces of work that were taken and have not ended, and one more until the pool drains. */
+    /** The number of accepted, unfinished tasks, plus one until the pool is drained. */
     private final AtomicInteger users = new AtomicInteger(1);
 
     private volatile boolean draining;
 
-    /** Makes a pool; its queue is as bounded as its callers are. */
+    /** Creates a pool. Callers must bound the number of tasks that they queue. */
     public BlockingPool(Vertx vertx, String name, int threads) {
         this.name = name;
         this.workers = vertx.createSharedWorkerExecutor(name, threads);
     }
 
-    /** Runs work on one of the threads, in no particular order; the future fails at once when the pool drains. */
+    /**
+     * Runs a task on one of the threads, in no particular order. The future fails immediately if the pool is draining.
+     */
     public <T> Future<T> run(Callable<T> work) {
         if (!enter()) {
             return refused();
@@ -65,7 +68,7 @@ public final class BlockingPool {
         }
     }
 
-    /** Refuses new work from now on; completes when the last piece has ended. To be called once. */
+    /** Rejects new tasks, and completes when the last running one has ended. Call only once. */
     public Future<Void> drain() {
         draining = true;
         leave();

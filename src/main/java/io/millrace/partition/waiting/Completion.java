@@ -2,11 +2,11 @@ package io.millrace.partition.waiting;
 
 import io.vertx.core.Context;
 
-/** Something that an owner has finished and that must be told on the context that waits for it. */
+/** A result from an owner that must be delivered on the waiting context. */
 public interface Completion {
-    /** Where {@link #deliver} runs. */
+    /** Returns the context on which {@link #deliver} runs. */
     Context context();
 
-    /** Tells the waiter; called once, on {@link #context}. */
+    /** Notifies the waiter. Called once, on {@link #context}. */
     void deliver();
 }

@@ -5,9 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What one turn of an owner has finished, grouped so that each waiting context costs one hop however much it gets.
+ * The completions of one duty cycle, grouped by context so that each context costs a single thread hop.
  *
- * <p>Owned by the partition owner's context.
+ * <p>Confined to the partition owner's context.
  */
 public final class Completions {
     /** Few contexts wait on one owner (one for each event loop), so a scan beats a map. */
@@ -28,7 +28,7 @@ public final class Completions {
         groups.add(group);
     }
 
-    /** Sends everything off; this object is empty afterwards. */
+    /** Dispatches all completions and clears this object. */
     public void send() {
         for (Group group : groups) {
             group.context().runOnContext(ignored -> group.completions().forEach(Completion::deliver));

@@ -5,8 +5,8 @@ import io.vertx.core.Vertx;
 import java.util.function.LongConsumer;
 
 /**
- * One armed timer for the earliest of many deadlines. Owned by the context that arms it; the action runs there and arms it
- * again for what is left.
+ * A single timer for the earliest of many deadlines. Owned by the context that arms it. The action runs on that context
+ * and rearms the timer for the remaining deadlines.
  */
 public final class ExpiryTimer {
     private static final long NOT_ARMED = -1;

@@ -1,19 +1,19 @@
 package io.millrace.partition.waiting;
 
 /**
- * A parked fetch, as the partitions it waits on see it. Thread-safe: owners of several partitions may call it at the same
- * moment; at most one of the calls returns true, and that owner delivers it.
+ * A parked fetch, as seen by the partitions that it waits on. Thread-safe: the owners of several partitions may call it
+ * concurrently. At most one call returns true, and that owner delivers it.
  */
 public interface FetchWaiter extends Completion {
     /**
-     * Counts what became readable.
+     * Accounts for newly readable data.
      *
      * @return whether the wait is over and the waiter must be delivered
      */
     boolean advanced(PartitionSnapshot before, PartitionSnapshot after);
 
     /**
-     * The partition is led otherwise, or not served any more: reading again will tell.
+     * Signals that the partition's leadership changed or it is no longer served, so the fetch must read again.
      *
      * @return whether the waiter must be delivered
      */

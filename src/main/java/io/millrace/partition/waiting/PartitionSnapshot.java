@@ -5,13 +5,14 @@ import io.millrace.storage.LogPosition;
 import java.util.Optional;
 
 /**
- * What readers may know of a partition at one moment. Immutable; the owner publishes a new one when something moved.
+ * The state of a partition that is visible to readers at one point in time. Immutable; the owner publishes a new one on
+ * each change.
  *
- * <p>Invariant while open: log start &lt;= last stable &lt;= high watermark &lt;= log end.
+ * <p>Invariant while open: {@code log start <= last stable <= high watermark <= log end}.
  *
- * @param leaderEpoch term of the leader that published it
- * @param epochStartOffset first offset of that term
- * @param closed why neither reads nor appends are served here; empty while they are
+ * @param leaderEpoch the leader epoch in which it was published
+ * @param epochStartOffset the start offset of that epoch
+ * @param closed the error for reads and appends, or empty while they are served
  */
 public record PartitionSnapshot(
         int leaderEpoch,
@@ -21,7 +22,7 @@ public record PartitionSnapshot(
         LogPosition lastStable,
         LogPosition logEnd,
         Optional<Refusal> closed) {
-    /** This snapshot of a partition that is not served any more. */
+    /** Returns a copy of this snapshot that is closed with the given error. */
     public PartitionSnapshot closedBecause(Refusal reason) {
         return new PartitionSnapshot(
                 leaderEpoch, epochStartOffset, logStartOffset, highWatermark, lastStable, logEnd, Optional.of(reason));

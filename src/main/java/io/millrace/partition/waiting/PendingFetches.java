@@ -4,11 +4,11 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Fetches parked on one partition.
+ * The fetches that are parked on one partition, like Kafka's fetch purgatory.
  *
- * <p>Thread-safe because the set is concurrent: event loops park and unpark without a hop to the owner. No wake-up is lost when
- * both sides keep this order: the parker first parks, then looks at the snapshot once more; the owner first publishes the
- * snapshot, then wakes. Bounded by the fetches in flight, one entry for each.
+ * <p>Thread-safe because the set is concurrent: event loops park and unpark without a hop to the owner. No wakeup is
+ * lost if a fetch first parks and then rechecks the snapshot, and the owner first publishes the snapshot and then
+ * wakes. Bounded by the fetches in flight, with one entry each.
  */
 public final class PendingFetches {
     private final Set<FetchWaiter> waiters = ConcurrentHashMap.newKeySet(1);
@@ -25,7 +25,7 @@ public final class PendingFetches {
         return !waiters.isEmpty();
     }
 
-    /** Tells the waiters what moved; costs one look when nobody waits. */
+    /** Notifies the waiters of progress. Costs a single check if there are none. */
     public void wake(PartitionSnapshot before, PartitionSnapshot after, Completions completions) {
         if (waiters.isEmpty()) {
             return;
@@ -37,7 +37,7 @@ public final class PendingFetches {
         }
     }
 
-    /** Sends every waiter back to read again. */
+    /** Wakes all waiters, so that they read again. */
     public void disturb(Completions completions) {
         for (FetchWaiter waiter : waiters) {
             if (waiter.disturbed()) {

@@ -1,6 +1,6 @@
 /**
- * Those who wait for a partition, and how they are told on their own context: parked fetches, timers, work that blocks
- * on files. May use common and storage.
+ * Waiting on partitions, and delivering results on the waiter's context: parked fetches, timers and blocking file I/O.
+ * May use common and storage.
  */
 @NullMarked
 package io.millrace.partition.waiting;
