@@ -35,7 +35,7 @@ public final class SchemaCatalog {
     /** A schema ID, which is unique only within its context. */
     private record SchemaId(String context, int id) {}
 
-    /** A subject and version as used in references. Sorted in registration order. */
+    /** A subject and version as used in references. Sorted by subject, then by version. */
     public record Referent(SubjectName subject, int version) implements Comparable<Referent> {
         @Override
         public int compareTo(Referent other) {
