@@ -1,7 +1,7 @@
 package io.millrace.common;
 
 /**
- * One aborted transaction as the transaction index keeps it, for readers of committed records only. Immutable.
+ * An entry of the transaction index: one aborted transaction, for read-committed consumers. Immutable.
  *
  * @param firstOffset offset of the first record of the transaction
  * @param lastOffset offset of its abort marker

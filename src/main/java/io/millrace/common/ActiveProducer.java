@@ -1,12 +1,12 @@
 package io.millrace.common;
 
 /**
- * What a log knows of one of its producers, for whoever looks for transactions that hang. Immutable.
+ * The state of one producer in a log, used to find hanging transactions. Immutable.
  *
- * @param lastSequence of its last batch, or -1
+ * @param lastSequence last sequence number of its last batch, or -1
  * @param lastTimestampMs largest timestamp of its last batch or marker, or -1
- * @param coordinatorEpoch of the last marker, or -1
- * @param transactionFirstOffset where its open transaction began, or -1
+ * @param coordinatorEpoch coordinator epoch of the last marker, or -1
+ * @param transactionFirstOffset first offset of its open transaction, or -1
  */
 public record ActiveProducer(
         long producerId,

@@ -1,6 +1,6 @@
 package io.millrace.common;
 
-/** Source of time; handed in through constructors so that tests can move it by hand. */
+/** A source of time. It is injected through constructors so that tests can advance it manually. */
 public interface Clock {
     /** Nanoseconds in a millisecond. */
     long NANOS_PER_MS = 1_000_000;

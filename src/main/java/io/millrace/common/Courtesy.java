@@ -1,18 +1,19 @@
 package io.millrace.common;
 
 /**
- * Lets long work that nobody is waiting for at this moment give way to whatever else wants its processor. The system would let it go on for
- * some milliseconds, and an acknowledgement needs several threads one after the other; Java has no priorities on Linux. Where nobody else
- * wants the processor, this costs a system call. Confined to the thread that works.
+ * Makes long-running background work yield the CPU periodically. Otherwise the OS scheduler lets it run for several
+ * milliseconds at a time, which delays acknowledgements because each passes through several threads. Java thread
+ * priorities have no effect on Linux. If no other thread is runnable, a yield costs one system call. Confined to the
+ * worker thread.
  */
 public final class Courtesy {
-    /** A tenth of a millisecond of copying or summing up, or so. */
+    /** Roughly 0.1 ms of copying or checksumming. */
     public static final int STEP_BYTES = 128 << 10;
 
     private long sinceBytes;
 
-    /** So many more bytes are done. */
-    @SuppressWarnings("ThreadPriorityCheck") // Nothing depends on it but how soon others run.
+    /** Records that this many more bytes were processed, and yields if a step is complete. */
+    @SuppressWarnings("ThreadPriorityCheck") // Affects only scheduling latency, not correctness.
     public void after(int bytes) {
         sinceBytes += bytes;
         if (sinceBytes >= STEP_BYTES) {

@@ -1,4 +1,4 @@
 package io.millrace.common;
 
-/** Where a leader epoch ends: the start of the next one, or the log end. Immutable. */
+/** The end offset of a leader epoch: the start offset of the next epoch, or the log end offset. Immutable. */
 public record EpochEnd(int leaderEpoch, long endOffsetExclusive) {}

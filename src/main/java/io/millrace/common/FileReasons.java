@@ -6,13 +6,13 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 
-/** What is wrong with a file, in words: for the most usual failures the JDK's message is the bare path. */
+/** Human-readable descriptions of file errors. For the most common ones, the JDK's message is only the path. */
 public final class FileReasons {
     private static final String RAISE_FILE_LIMIT = "raise the open file limit (ulimit -n) or lower max.connections";
 
     private FileReasons() {}
 
-    /** A clause without a full stop, such as {@code no permission for /var/lib/millrace}. */
+    /** Describes a failure as a clause without a trailing period, for embedding in a message. */
     public static String of(IOException failure) {
         String message = failure.getMessage();
         if (message == null || message.isBlank()) {
@@ -30,7 +30,7 @@ public final class FileReasons {
         return Quoted.inside(message);
     }
 
-    /** Whether a file could not be opened because the process or the system has no file descriptors left. */
+    /** Returns whether opening a file failed because the process or the OS ran out of file descriptors. */
     public static boolean isOutOfDescriptors(Throwable failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (String.valueOf(cause.getMessage()).contains("Too many open files")) {
@@ -40,12 +40,12 @@ public final class FileReasons {
         return false;
     }
 
-    /** What the operator should do about a failed write, as a clause without a full stop. */
+    /** Returns the suggested fix for a failed write, as a clause without a trailing period. */
     public static String remedy(Throwable failure) {
         return isOutOfDescriptors(failure) ? RAISE_FILE_LIMIT : "free up disk space or repair the disk";
     }
 
-    /** The same for a failed read. */
+    /** Returns the suggested fix for a failed read, as a clause without a trailing period. */
     public static String readRemedy(Throwable failure) {
         return isOutOfDescriptors(failure) ? RAISE_FILE_LIMIT : "check the disk";
     }

@@ -1,6 +1,6 @@
 package io.millrace.common;
 
-/** A belief of this code base that turned out false; the partition it happened in must stop, loudly. */
+/** Thrown when an internal invariant does not hold. The affected partition must stop and report the error. */
 public final class InvariantViolation extends IllegalStateException {
     private static final long serialVersionUID = 1L;
 

@@ -3,12 +3,12 @@ package io.millrace.common;
 import com.google.errorprone.annotations.FormatMethod;
 import java.util.Locale;
 
-/** Assertions that stay on in production. */
+/** Assertions that stay enabled in production. */
 public final class Invariants {
     private Invariants() {}
 
     /**
-     * Crashes the caller when a belief of this code base does not hold.
+     * Checks an internal invariant.
      *
      * @throws InvariantViolation with the formatted message when {@code condition} is false
      */

@@ -5,13 +5,13 @@ import java.net.UnknownHostException;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Addresses as text. Never asks a name server. Stateless. */
+/** Parses and formats IP address literals. Never performs a DNS lookup. Stateless. */
 public final class IpAddress {
     private static final Pattern FORM = Pattern.compile("[0-9]{1,3}([.][0-9]{1,3}){3}|[0-9a-fA-F]*:[0-9a-fA-F:.]*");
 
     private IpAddress() {}
 
-    /** The address; empty for a text that is none. */
+    /** Parses an address, or returns empty if the text is not an IP literal. */
     public static Optional<InetAddress> of(String text) {
         if (!FORM.matcher(text).matches()) {
             return Optional.empty();
@@ -23,7 +23,10 @@ public final class IpAddress {
         }
     }
 
-    /** The one form that clients' addresses have here, such as {@code 0:0:0:0:0:0:0:1} for {@code ::1}; other texts stay as they are. */
+    /**
+     * Returns the canonical form used for client addresses, such as {@code 0:0:0:0:0:0:0:1} for {@code ::1}. Text that
+     * is not an IP literal is returned unchanged.
+     */
     public static String canonical(String text) {
         return of(text).map(InetAddress::getHostAddress).orElse(text);
     }

@@ -3,18 +3,18 @@ package io.millrace.common;
 import java.net.UnknownHostException;
 
 /**
- * An address on which this node is to be reached cannot be used. The message is a sentence for a person: which address, why, and
- * what to do. Immutable.
+ * Thrown when the broker cannot listen on an address. The user-facing message gives the address, the cause and the fix.
+ * Immutable.
  */
 public final class ListenException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     /**
-     * A failure to listen.
+     * Creates the exception.
      *
-     * @param address as a person would write it, such as {@code HTTP 127.0.0.1:8080}
-     * @param otherAddress what to set for another address, such as {@code listeners=}
-     * @param cause what the system said
+     * @param address the address in human-readable form, such as {@code HTTP 127.0.0.1:8080}
+     * @param otherAddress the config that selects a different address, such as {@code listeners=}
+     * @param cause the error reported by the OS
      */
     public ListenException(String address, String otherAddress, Throwable cause) {
         super(

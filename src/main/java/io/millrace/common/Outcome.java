@@ -3,14 +3,14 @@ package io.millrace.common;
 import java.util.function.Function;
 
 /**
- * What came of an operation: its value, or the refusal. Expected failures travel this way; exceptions are for broken
- * invariants and failed input/output. Immutable.
+ * The result of an operation: a value or a {@link Refusal}. Expected failures are returned this way; exceptions are
+ * reserved for invariant violations and I/O errors. Immutable.
  */
 public sealed interface Outcome<T> {
-    /** The operation was done. */
+    /** The operation succeeded. */
     record Done<T>(T value) implements Outcome<T> {}
 
-    /** The operation was not done. */
+    /** The operation was rejected or failed. */
     record Refused<T>(Refusal refusal) implements Outcome<T> {}
 
     static <T> Outcome<T> done(T value) {
@@ -21,7 +21,7 @@ public sealed interface Outcome<T> {
         return new Refused<>(new Refusal(reason, message));
     }
 
-    /** Carries a refusal over unchanged, or converts the value. */
+    /** Converts the value. An error is passed through unchanged. */
     default <R> Outcome<R> map(Function<? super T, ? extends R> convert) {
         if (this instanceof Done<T> done) {
             return new Done<>(convert.apply(done.value()));
@@ -29,7 +29,7 @@ public sealed interface Outcome<T> {
         return new Refused<>(((Refused<T>) this).refusal());
     }
 
-    /** Carries a refusal over unchanged, or goes on with the value to what comes of it. */
+    /** Applies the next operation to the value. An error is passed through unchanged. */
     default <R> Outcome<R> flatMap(Function<? super T, Outcome<R>> next) {
         return this instanceof Done<T> done ? next.apply(done.value()) : new Refused<>(((Refused<T>) this).refusal());
     }

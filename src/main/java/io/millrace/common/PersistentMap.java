@@ -14,11 +14,12 @@ import java.util.function.ToLongBiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A map whose changed copy shares all but a few nodes with the original, so that one more topic among ten thousand does
- * not copy the ten thousand: a hash array mapped trie with 32-way nodes. Immutable; keys and values are not null.
+ * A persistent map, implemented as a hash array mapped trie with 32-way nodes. An updated map shares all but a few
+ * nodes with the original, so adding one topic to ten thousand does not copy them all. Immutable; keys and values must
+ * not be null.
  *
- * <p>A node has one slot for each bit of its bitmap, in bit order. A slot holds a deeper node, or a {@link Bucket} of
- * the entries that share a hash.
+ * <p>A node has one slot for each set bit of its bitmap, in bit order. A slot holds a child node, or a {@link Bucket}
+ * of the entries that share a hash.
  */
 public final class PersistentMap<K, V> extends AbstractMap<K, V> {
     private static final int BITS = 5;
@@ -37,7 +38,7 @@ public final class PersistentMap<K, V> extends AbstractMap<K, V> {
         return new PersistentMap<>(EMPTY_ROOT, 0);
     }
 
-    /** The map itself when it is persistent already, else a persistent copy. */
+    /** Returns the map itself if it is already persistent, otherwise a persistent copy. */
     public static <K, V> PersistentMap<K, V> copyOf(Map<K, V> map) {
         if (map instanceof PersistentMap<K, V> persistent) {
             return persistent;
@@ -110,7 +111,10 @@ public final class PersistentMap<K, V> extends AbstractMap<K, V> {
         };
     }
 
-    /** The total weight of this map minus that of another. Skips what the two share, so the cost follows what differs. */
+    /**
+     * Returns the total weight of this map minus that of another. Shared subtrees are skipped, so the cost is
+     * proportional to the difference.
+     */
     public long weightSince(PersistentMap<K, V> before, ToLongBiFunction<K, V> weight) {
         return weightBetween(before.root, root, weight);
     }
@@ -163,7 +167,7 @@ public final class PersistentMap<K, V> extends AbstractMap<K, V> {
         return node.withSlot(index, split);
     }
 
-    /** The node without the key, which is in it; null when nothing is left. */
+    /** Returns the node without the key, which must be present, or null if the node becomes empty. */
     private static @Nullable Node remove(Node node, int shift, int hash, Object key) {
         int bit = 1 << ((hash >>> shift) & MASK);
         int index = node.indexOf(bit);
@@ -224,7 +228,7 @@ public final class PersistentMap<K, V> extends AbstractMap<K, V> {
         }
     }
 
-    /** The entries that share one hash: nearly always one. Immutable. */
+    /** The entries that share one hash, nearly always a single entry. Immutable. */
     private static final class Bucket {
         private final int hash;
         private final Map.Entry<?, ?>[] entries;
@@ -290,7 +294,7 @@ public final class PersistentMap<K, V> extends AbstractMap<K, V> {
             return next;
         }
 
-        /** Unfolds nodes until an entry is on top. */
+        /** Expands nodes until an entry is on top of the stack. */
         private void descend() {
             while (!pending.isEmpty() && !(pending.peek() instanceof Map.Entry)) {
                 Object top = pending.pop();

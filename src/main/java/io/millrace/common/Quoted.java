@@ -2,17 +2,20 @@ package io.millrace.common;
 
 import org.jspecify.annotations.Nullable;
 
-/** Words that somebody else wrote, a library or another node, inside a sentence of ours: it ends once, whether theirs ended or not. */
+/**
+ * Embeds a message from a library or another broker in one of our own, so that the result is punctuated correctly
+ * whether or not the embedded message ends in a period.
+ */
 public final class Quoted {
     private Quoted() {}
 
-    /** Without a full stop, for brackets and for sentences that go on. */
+    /** Returns the message without a trailing period, for use in parentheses or mid-sentence. */
     public static String inside(@Nullable String said) {
         String words = words(said);
         return words.endsWith(".") && !words.endsWith("..") ? words.substring(0, words.length() - 1) : words;
     }
 
-    /** With its end, as the last words of a sentence. */
+    /** Returns the message with closing punctuation, for use at the end of a sentence. */
     public static String ended(@Nullable String said) {
         String words = words(said);
         return words.endsWith(".") || words.endsWith("?") || words.endsWith("!") ? words : words + ".";

@@ -1,9 +1,9 @@
 package io.millrace.common;
 
 /**
- * How much of a log something is about. Immutable.
+ * The size of a part of a log, in records and bytes. Immutable.
  *
- * @param records offsets, as far as anybody knows without reading them
+ * @param records the number of offsets, which is the best estimate available without reading the records
  */
 public record RecordAmount(long records, long bytes) {
     public static final RecordAmount NONE = new RecordAmount(0, 0);
@@ -12,7 +12,7 @@ public record RecordAmount(long records, long bytes) {
         return new RecordAmount(records + other.records, bytes + other.bytes);
     }
 
-    /** What this is more than another one; nothing where it is less. */
+    /** Returns this amount minus another, floored at zero. */
     public RecordAmount beyond(RecordAmount other) {
         return new RecordAmount(Math.max(0, records - other.records), Math.max(0, bytes - other.bytes));
     }

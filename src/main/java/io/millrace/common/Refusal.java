@@ -3,10 +3,10 @@ package io.millrace.common;
 import java.util.List;
 
 /**
- * Why an operation was not done, as a value: a reason that the edge maps to its own error code, and a sentence for a
- * person that says what happened, where, and what to do. Immutable.
+ * An expected error, as a value. It has a reason, which each protocol layer maps to its own error code, and a
+ * user-facing message that says what happened, where, and what to do. Immutable.
  *
- * @param faults the records of a batch that are to blame, in order; empty where it is the batch or something else
+ * @param faults the invalid records of a batch, in order; empty if the error is not about individual records
  */
 public record Refusal(Reason reason, String message, List<RecordFault> faults) {
     public Refusal {
@@ -18,19 +18,19 @@ public record Refusal(Reason reason, String message, List<RecordFault> faults) {
     }
 
     /**
-     * What is wrong with one record of a batch.
+     * The error for one record of a batch.
      *
-     * @param index of the record in its batch, from 0
+     * @param index the zero-based index of the record in its batch
      */
     public record RecordFault(int index, String message) {}
 
-    /** Every expected way to say no; {@code api.ErrorCodes} maps each to exactly one Kafka error. */
+    /** All expected error conditions. {@code api.ErrorCodes} maps each to exactly one Kafka error. */
     public enum Reason {
         UNKNOWN_TOPIC_OR_PARTITION,
         UNKNOWN_TOPIC_ID,
         INCONSISTENT_TOPIC_ID,
         NOT_LEADER,
-        /** As NOT_LEADER, and this node cannot say who is: it is cut off from the majority of the nodes. */
+        /** Like NOT_LEADER, but the leader is unknown because this broker is partitioned from the majority. */
         SEPARATED,
         LEADER_NOT_AVAILABLE,
         FENCED_LEADER_EPOCH,
@@ -38,9 +38,9 @@ public record Refusal(Reason reason, String message, List<RecordFault> faults) {
         OFFSET_OUT_OF_RANGE,
         OFFSET_NOT_AVAILABLE,
         STORAGE_ERROR,
-        /** Records are in the object store and cannot be read there; trying again does not help. */
+        /** The records are in remote storage and cannot be read. Not retriable. */
         RECORDS_UNREADABLE,
-        /** The disk is to be kept from filling up; clients try again. */
+        /** The write was rejected to keep the disk from filling up. Clients retry. */
         DISK_FULL,
         LOG_DIR_NOT_FOUND,
         CORRUPT_MESSAGE,
@@ -122,7 +122,10 @@ public record Refusal(Reason reason, String message, List<RecordFault> faults) {
         SHUTTING_DOWN,
         UNKNOWN_SERVER_ERROR;
 
-        /** The reason of this name, as another node wrote it; a newer one may know more of them. */
+        /**
+         * Parses a reason name received from another broker. A newer broker may send names that this version does not
+         * know.
+         */
         public static Reason named(String name) {
             for (Reason reason : values()) {
                 if (reason.name().equals(name)) {

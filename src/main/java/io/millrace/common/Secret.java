@@ -3,9 +3,9 @@ package io.millrace.common;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 
-/** A password or a key in words. Immutable; shown nowhere: whoever needs the text has to ask for it by name. */
+/** A password or other secret text. It is never printed; callers must use {@link #reveal} to read it. Immutable. */
 public final class Secret {
-    /** No secret at all: what a key that is not set says. */
+    /** The empty secret, which is the value of an unset config. */
     public static final Secret NONE = new Secret("");
 
     private final String text;
@@ -22,17 +22,17 @@ public final class Secret {
         return text.isEmpty();
     }
 
-    /** The secret itself; never for a log, an answer or a message. */
+    /** Returns the plaintext, which must never appear in a log, a response or a message. */
     public String reveal() {
         return text;
     }
 
-    /** This one, or the other where this one is empty. */
+    /** Returns this secret, or {@code other} if this one is empty. */
     public Secret or(Secret other) {
         return isEmpty() ? other : this;
     }
 
-    /** Takes as long for a text that is nearly right as for any other of its length. */
+    /** Compares in constant time for inputs of a given length. */
     @Override
     public boolean equals(Object other) {
         return other instanceof Secret secret

@@ -1,10 +1,10 @@
 package io.millrace.common;
 
 /**
- * One segment as people see it. Immutable.
+ * A description of one log segment, for display. Immutable.
  *
- * @param endOffset where the next one begins, or will
- * @param sizeBytes of its records, without the indexes
- * @param largestTimestampMs of its records, -1 where none has one
+ * @param endOffset the base offset of the next segment, current or future
+ * @param sizeBytes the size of the records, excluding indexes
+ * @param largestTimestampMs the largest record timestamp, or -1 if no record has one
  */
 public record SegmentFacts(long baseOffset, long endOffset, int sizeBytes, long largestTimestampMs, boolean active) {}

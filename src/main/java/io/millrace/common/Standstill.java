@@ -1,14 +1,14 @@
 package io.millrace.common;
 
 /**
- * Tells for how long something has not got on, by looking at equal intervals how far it is. Looks are counted and not time, so that nothing
- * is blamed for a process that was frozen as a whole. Confined to one thread.
+ * Detects a stall by sampling a progress value at fixed intervals. It counts samples rather than elapsed time, so a
+ * pause of the whole process is not reported as a stall. Confined to one thread.
  */
 public final class Standstill {
     private long seen;
     private int looks;
 
-    /** How many looks in a row, this one included, have found the same as the look before them. */
+    /** Records a sample and returns the number of consecutive samples, including this one, that showed no progress. */
     public int look(long progress) {
         looks = progress == seen ? looks + 1 : 0;
         seen = progress;

@@ -1,6 +1,6 @@
 package io.millrace.common;
 
-/** The machine's own clocks; the only class that reads them. Immutable. */
+/** The system's wall clock and monotonic clock. No other class reads them directly. Immutable. */
 public final class SystemClock implements Clock {
     public static final SystemClock INSTANCE = new SystemClock();
 

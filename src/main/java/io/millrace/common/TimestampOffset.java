@@ -1,4 +1,4 @@
 package io.millrace.common;
 
-/** A record found by time. Immutable. */
+/** The result of an offset lookup by timestamp. Immutable. */
 public record TimestampOffset(long timestampMs, long offset, int leaderEpoch) {}

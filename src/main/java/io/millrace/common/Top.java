@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.PriorityQueue;
 import java.util.stream.Stream;
 
-/** Selects the first elements of a long stream in some order, holding no more than those. Stateless. */
+/** Selects the top N elements of a long stream, holding at most N in memory. Stateless. */
 public final class Top {
 
     private Top() {}

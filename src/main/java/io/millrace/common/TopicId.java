@@ -7,13 +7,16 @@ import java.util.random.RandomGenerator;
 
 /** Identity of one incarnation of a topic (KIP-516): 128 bits, printed as unpadded URL-safe base64. Immutable. */
 public record TopicId(long mostSignificantBits, long leastSignificantBits) {
-    /** Stands for "no id" on the wire. */
+    /** Means "no ID" on the wire. */
     public static final TopicId ZERO = new TopicId(0, 0);
 
-    /** Kafka's id for the log of its metadata; no topic has it. */
+    /** The ID that Kafka reserves for its metadata log. No topic has it. */
     public static final TopicId METADATA_RESERVED = new TopicId(0, 1);
 
-    /** A random id that is neither reserved nor starts with a dash, which command lines take for an option. */
+    /**
+     * Returns a random ID that is not reserved and does not start with a dash, which command lines would parse as an
+     * option.
+     */
     public static TopicId random(RandomGenerator random) {
         while (true) {
             TopicId id = new TopicId(random.nextLong(), random.nextLong());

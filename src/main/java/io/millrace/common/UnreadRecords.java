@@ -1,10 +1,11 @@
 package io.millrace.common;
 
 /**
- * What is known of the records from some offset on. Immutable.
+ * Timestamp and size information about the records from a given offset onward. Immutable.
  *
- * @param timestampMs of the first of them; within a batch it is estimated from the batch's first and last
- * @param segmentTimestampMs largest timestamp in the segment of the first: retention by time goes by it
- * @param bytesAfterSegment bytes in the segments behind that one: retention by size goes by them
+ * @param timestampMs the timestamp of the first record; inside a batch, it is estimated from the batch's first and last
+ *     timestamps
+ * @param segmentTimestampMs the largest timestamp in the first record's segment, which time-based retention uses
+ * @param bytesAfterSegment the size of all later segments, which size-based retention uses
  */
 public record UnreadRecords(long timestampMs, long segmentTimestampMs, long bytesAfterSegment) {}

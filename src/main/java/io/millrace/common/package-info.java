@@ -1,6 +1,4 @@
-/**
- * The smallest vocabulary: values and checks that every other package may use. Depends on nothing.
- */
+/** Basic value types and checks that every other package may use. Depends on nothing. */
 @NullMarked
 package io.millrace.common;
 

@@ -59,16 +59,16 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/** What is asked and changed over HTTP by those who run the cluster, and by its console. Confined to the start of the node. */
+/** Registers the HTTP admin routes used by operators and the console. Used only during broker startup. */
 final class AdminRoutes {
-    /** Less than what commands wait for an answer. */
+    /** Shorter than the CLI's request timeout. */
     private static final long MIRROR_TIMEOUT_MS = 25_000;
 
     private final BrokerConfig config;
     private final Clock clock;
-    /** What questions are asked of. */
+    /** The services for read requests. */
     private final NodeServices services;
-    /** What changes are asked of. */
+    /** The services for mutating requests. */
     private final NodeServices changing;
 
     private final NodeInsight insight;
@@ -81,7 +81,7 @@ final class AdminRoutes {
         this.insight = insight;
     }
 
-    /** Adds them; returns what the cluster and this node are like whenever it is asked. */
+    /** Adds the routes and returns a supplier of the current cluster and broker state. */
     Supplier<JsonObject> addTo(
             Vertx vertx,
             RouteTable.Builder routes,
@@ -185,7 +185,7 @@ final class AdminRoutes {
         return brokers;
     }
 
-    /** What nodes say of themselves and their parts of topics. */
+    /** Routes through which brokers report on themselves and their partitions. */
     private void nodes(RouteTable.Builder routes, ForwardedRequests forwarded, EveryNode nodes, TopicUse use) {
         int nodeId = config.nodeId();
         new AdminNodeResource(services.cluster(), changing.configs(), insight.instances(), forwarded, nodeId)
@@ -240,7 +240,7 @@ final class AdminRoutes {
         new AlertResource(board, delivery, changing.configs(), clock::nowMs).addTo(routes);
     }
 
-    /** Who may what. */
+    /** Routes for users and permissions. */
     private void people(Vertx vertx, RouteTable.Builder routes) {
         AccessControl control = services.access();
         new PeopleRoutes(
@@ -267,7 +267,10 @@ final class AdminRoutes {
         return clusters;
     }
 
-    /** The cluster, and what went through this node; counters, so that a page can make rates of two of them. */
+    /**
+     * The cluster state and this broker's traffic. The values are counters, so the console can derive rates from two
+     * samples.
+     */
     private Supplier<JsonObject> state(AdminBrokerResource brokers, NodeTotals totals) {
         return () -> {
             Counts traffic = totals.traffic();

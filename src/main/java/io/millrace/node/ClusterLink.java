@@ -9,13 +9,14 @@ import java.util.UUID;
 import java.util.function.Consumer;
 
 /**
- * A node's way to the other nodes of its cluster, joined and open. Whoever made it closes what is in it.
+ * An open connection from a broker to the cluster that it has joined. The creator is responsible for closing its
+ * components.
  *
- * @param vertx its event bus reaches the other nodes
- * @param store knows the cluster's state
- * @param incarnation by which the others know this process
- * @param sockets the TLS of those between nodes; empty: they have none
- * @param leave ends the membership at once and has the node start again, for a reason that is a part of a sentence
+ * @param vertx the instance whose event bus reaches the other brokers
+ * @param store holds the cluster state
+ * @param incarnation identifies this process to the other brokers
+ * @param sockets TLS for inter-broker sockets; empty if they use plaintext
+ * @param leave leaves the cluster immediately and restarts the broker; takes the reason as a sentence fragment
  */
 record ClusterLink(
         Vertx vertx,

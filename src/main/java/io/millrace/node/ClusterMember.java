@@ -8,8 +8,8 @@ import io.millrace.node.member.RightsInDoubt;
 import io.millrace.node.member.Standstill;
 
 /**
- * What only one of several nodes has: it copies partitions, stays away from commits while it is separated, and enters and leaves
- * the work of the cluster. Confined to the threads that start and stop the node.
+ * The components that only a clustered broker has: replication, rejection of commits while partitioned from the
+ * majority, and activation and controlled shutdown. Confined to the threads that start and stop the broker.
  */
 final class ClusterMember {
     private final NodeBasis node;
@@ -44,27 +44,27 @@ final class ClusterMember {
         this.lifecycle = new BrokerLifecycle(part.registration());
     }
 
-    /** Partitions that other nodes copy. */
+    /** Creates the broker's partitions with replication. */
     NodePartitions partitions() {
         return partitions;
     }
 
-    /** Starts to copy, and to serve those that do. */
+    /** Starts fetching from leaders and serving followers. */
     void startReplication() {
         replication.start(part.membership());
     }
 
-    /** Looks in the images for its own part in the work. */
+    /** Subscribes to metadata images to track this broker's own state. */
     void follow() {
         metadata.tell(lifecycle);
     }
 
-    /** Has the copying end before everything that has started up to now. */
+    /** Makes replication stop before everything started so far. */
     void endReplicationFirst() {
         node.steps().done("replication", replication::stop);
     }
 
-    /** Returns when this node may lead. */
+    /** Blocks until this broker may lead partitions. */
     void enter() {
         lifecycle.enter(node.vertx(), metadata.controller());
         node.steps().done("partition leadership", () -> lifecycle.leave(metadata.controller(), majority));

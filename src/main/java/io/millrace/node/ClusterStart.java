@@ -31,8 +31,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lays the foundation of one of several nodes: registers it with what its disks are worth, opens its logs, and removes those
- * that the cluster gave away or deleted while it was gone. Confined to the thread that starts the node.
+ * Bootstraps a clustered broker: registers it with the state of its disks, opens its logs, and removes the logs that
+ * were reassigned or deleted while it was down. Confined to the startup thread.
  */
 final class ClusterStart {
     private static final Logger log = LoggerFactory.getLogger(ClusterStart.class);
@@ -56,10 +56,11 @@ final class ClusterStart {
     }
 
     /**
-     * Registers the node and opens its logs.
+     * Registers the broker and opens its logs.
      *
-     * @param own where the other nodes reach this one; clients are told its name where a listener names none
-     * @throws IOException with a sentence for a person: other cluster's or node's directories, no majority
+     * @param own this broker's cluster address; its name is advertised for listeners that have no host
+     * @throws IOException with a user-facing message, if the directories belong to another cluster or broker, or there
+     *     is no majority
      */
     Foundation found(ClusterAddress own, StartSteps steps) throws IOException {
         BrokerRegistration registration = register(own.name());

@@ -8,9 +8,9 @@ import io.millrace.service.transaction.BlockProducerIds;
 import io.millrace.service.transaction.TransactionMarkers;
 
 /**
- * What coordinates share groups, groups and transactions on one node. Groups ask transactions before an offset is written in one,
- * and transactions end through groups what they wrote there: each needs a piece of the other. Confined to the thread that
- * starts the node.
+ * Wires a broker's share, group and transaction coordinators. The last two depend on each other: the group coordinator
+ * verifies a transaction before it writes an offset in it, and the transaction coordinator completes those offset
+ * commits through the group coordinator. Confined to the startup thread.
  */
 final class Coordinators {
     private final NodeBasis node;
@@ -50,7 +50,7 @@ final class Coordinators {
         tables.start().await();
     }
 
-    /** Coordinates what the images say, behind the hosting of partitions. */
+    /** Subscribes the coordinators to metadata images, after partition hosting. */
     void follow() {
         shares.listeners().forEach(metadata::tell);
         groups.listeners().forEach(metadata::tell);
@@ -59,7 +59,7 @@ final class Coordinators {
         metadata.tell(tables.listener());
     }
 
-    /** Has the coordination end before everything that has started up to now. */
+    /** Makes the coordinators stop before everything started so far. */
     void endFirst() {
         StartSteps steps = node.steps();
         steps.done("the share coordinator", () -> shares.stop().await());
@@ -93,7 +93,7 @@ final class Coordinators {
         return schemas;
     }
 
-    /** Writes markers to everything that this node leads. */
+    /** Returns the writer of transaction markers for all partitions that this broker leads. */
     TransactionMarkers markers() {
         return markers;
     }

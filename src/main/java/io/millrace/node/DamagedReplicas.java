@@ -13,9 +13,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Replicas of this node that lost records while it was down: before the node may lead, they leave their in-sync sets, and they
- * are cut at what is missing, so that they copy it again. One that nobody else has a whole copy of stays as it is. Confined to
- * the thread that starts the node.
+ * Handles local replicas that lost records while the broker was down. Before the broker may lead, they leave the ISR
+ * and are truncated at the first missing record, so that they fetch it again. A replica is left unchanged if no other
+ * broker has a complete log. Confined to the startup thread.
  */
 final class DamagedReplicas {
     private static final Logger log = LoggerFactory.getLogger(DamagedReplicas.class);
@@ -28,7 +28,7 @@ final class DamagedReplicas {
         this.logs = logs;
     }
 
-    /** Takes this node out of the in-sync sets of partitions that it has no whole log of. */
+    /** Removes this broker from the ISR of each partition whose local log is incomplete. */
     Decision<Boolean> withdraw(ClusterState state) {
         return IsrDecisions.withdraw(state, nodeId, this::isDamaged);
     }
@@ -40,7 +40,9 @@ final class DamagedReplicas {
                 || found.get().firstMissing().isPresent();
     }
 
-    /** Cuts the logs of which others have a whole copy; for after {@link #withdraw} is in force. */
+    /**
+     * Truncates the logs for which another broker has a complete replica. Call after {@link #withdraw} is committed.
+     */
     void cut(ClusterState state) throws IOException {
         for (PartitionLog damaged : logs.logs()) {
             if (damaged.firstMissing().isPresent()) {

@@ -4,11 +4,14 @@ import io.millrace.config.BrokerConfig;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.file.FileSystemOptions;
 
-/** The threads of a node that Vert.x has. Stateless. */
+/** Configures the Vert.x threads of a broker. Stateless. */
 final class EventLoops {
     private static final int BLOCKING_THREADS = 4;
 
-    /** Vert.x reads no file for us; its cache would be a directory in the temporary one that a killed process leaves behind. */
+    /**
+     * We read no files through Vert.x, and its file cache is a temporary directory that a killed process would leave
+     * behind.
+     */
     private static final FileSystemOptions NO_FILE_CACHE =
             new FileSystemOptions().setClassPathResolvingEnabled(false).setFileCachingEnabled(false);
 

@@ -10,11 +10,11 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
-/** Has the cluster know the user whose login this node has made. Stateless. */
+/** Registers the initial user, whose credentials this broker generated, in the cluster metadata. Stateless. */
 final class FirstLogin {
     private FirstLogin() {}
 
-    /** Makes the user; empty when an earlier start has come to its end with it. */
+    /** Creates the user. Returns empty if an earlier startup already completed this. */
     static Optional<NewLogin> make(BrokerConfig config, NodeServices services) throws IOException {
         if (config.secretsDir().isEmpty()) {
             return Optional.empty();
@@ -34,7 +34,10 @@ final class FirstLogin {
         return Optional.of(new NewLogin(OwnSecrets.USER, password.get(), secrets.login()));
     }
 
-    /** The node runs, so somebody learns of the login now. One that fails, as its port is in use, leaves that to the next start. */
+    /**
+     * Called once the broker is running and the credentials are about to be shown. A failed startup, for example with a
+     * port in use, leaves this to the next one.
+     */
     static void finish(BrokerConfig config) throws IOException {
         if (config.secretsDir().isPresent()) {
             new OwnSecrets(config.secretsDir().get()).forgetNewPassword();

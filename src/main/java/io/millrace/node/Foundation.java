@@ -10,18 +10,18 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * What the rest of a node stands on: its event loops, the metadata, the logs. Immutable.
+ * The core resources that the rest of a broker is built on: event loops, metadata and logs. Immutable.
  *
- * @param cluster this node's part in a cluster; empty on a standalone node
+ * @param cluster this broker's cluster membership; empty on a standalone broker
  */
 record Foundation(Vertx vertx, ClusterStore store, LogManager logs, Optional<ClusterPart> cluster) {
     /**
-     * One of several nodes.
+     * The resources of a clustered broker.
      *
-     * @param registration of this process
-     * @param host address of this node for the others
-     * @param sockets the TLS of those between nodes; empty: they have none
-     * @param leave as {@link ClusterLink#leave}
+     * @param registration the broker registration of this process
+     * @param host the address at which other brokers reach this one
+     * @param sockets TLS for inter-broker sockets; empty if they use plaintext
+     * @param leave see {@link ClusterLink#leave}
      */
     record ClusterPart(
             BrokerRegistration registration,

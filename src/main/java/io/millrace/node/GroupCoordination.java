@@ -34,7 +34,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.List;
 
-/** What coordinates consumer groups on one node, put together. Confined to the start of the node. */
+/** Wires the group coordinator of a broker. Used only during broker startup. */
 final class GroupCoordination {
     private final Vertx vertx;
     private final Clock clock;
@@ -87,7 +87,7 @@ final class GroupCoordination {
                 new GroupSettings.Streams(maxStreamsSize));
     }
 
-    /** To be told of images behind the hosting of partitions, in this order. */
+    /** Returns the image listeners, to be registered in this order after partition hosting. */
     List<ImageListener> listeners() {
         return List.of(topics, timings, streams, hosting, new DeletedTopicOffsets(hosting.directory()));
     }
@@ -100,7 +100,7 @@ final class GroupCoordination {
         return hosting.stop();
     }
 
-    /** What watches the groups; not started yet. */
+    /** Creates the group monitor without starting it. */
     GroupWatch watch(GroupService service, LogViews logs, RaisedAlerts raised) {
         GroupConfig.Alerts alerts = config.alerts();
         AlertRules rules = new AlertRules(
@@ -113,7 +113,9 @@ final class GroupCoordination {
         return new GroupWatch(vertx, clock, service, hosting.directory(), logs, rules, raised, heap.maxHeapBytes());
     }
 
-    /** Writes markers to what {@code logs} does, but those that end commits of offsets through the coordinators of groups. */
+    /**
+     * Wraps {@code logs} so that markers which complete transactional offset commits go through the group coordinator.
+     */
     TransactionMarkers markers(TransactionMarkers logs) {
         return new GroupTransactionMarkers(logs, hosting.directory());
     }

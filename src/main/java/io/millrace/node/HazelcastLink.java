@@ -31,11 +31,11 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
-/** Opens a node's way to the others through Hazelcast. Confined to the thread that starts the node. */
+/** Connects a broker to its cluster through Hazelcast. Confined to the startup thread. */
 final class HazelcastLink {
     /**
-     * How soon a connection of the event bus is given up that does not open, or carries nothing. The system itself tries again after
-     * longer and longer pauses, so that nodes that were cut off would go on being silent for as long again.
+     * The timeout for an event bus connection that does not open or carries no traffic. The OS retries with exponential
+     * backoff, so without it brokers would stay silent after a network partition for as long again as it lasted.
      */
     private static final int CONNECT_MS = 2_000;
 
@@ -45,13 +45,13 @@ final class HazelcastLink {
     private HazelcastLink() {}
 
     /**
-     * Joins the cluster and waits until its metadata is known, which takes a majority of the registered nodes.
+     * Joins the cluster and waits for its metadata, which requires a majority of the registered brokers.
      *
-     * @param telemetry counts what Vert.x does
-     * @param beforeMetadata what runs while that is waited for
-     * @param onWaiting given what tells the reason of that wait
-     * @param onLost told why when only a new start of this node mends its way to the others, also during this call
-     * @throws IOException with a sentence for a person
+     * @param telemetry collects Vert.x metrics
+     * @param beforeMetadata starts what must run during that wait
+     * @param onWaiting receives a supplier of the reason for the wait
+     * @param onLost called with the reason when only a restart can reconnect this broker, possibly during this call
+     * @throws IOException with a user-facing message
      */
     static ClusterLink open(
             BrokerConfig config,
@@ -66,7 +66,7 @@ final class HazelcastLink {
             Consumer<String> onLost)
             throws IOException {
         NewDirectories.requireFinished(config.logDirs());
-        DirectoryContents.look(config.logDirs(), config.nodeId()); // Refused before the others hear of this node.
+        DirectoryContents.look(config.logDirs(), config.nodeId()); // Fail before the other brokers see this one.
         Optional<PrivateCluster> secured = PrivateCluster.of(config, own, clock);
         MetadataJournal journal = MetadataJournal.open(config.logDirs().get(0));
         steps.done("the metadata log", journal::close);
@@ -122,7 +122,7 @@ final class HazelcastLink {
                 vertx, store, node.membership(), incarnation, sockets, why -> node.endAndRestart(vertx, why));
     }
 
-    /** A node that is out of its cluster cannot take leave of it; all that it runs ends nevertheless. */
+    /** A broker that was dropped from its cluster cannot leave gracefully, but everything it runs must still stop. */
     private static void close(Vertx vertx, HazelcastNode node) {
         Future<Void> closed = vertx.close();
         (node.restartWanted().isComplete() ? closed.otherwiseEmpty() : closed).await();

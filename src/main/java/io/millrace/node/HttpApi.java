@@ -40,8 +40,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * HTTP of one node, put together. It listens from early in the start on and says what the node waits for; routes are let in
- * when the node is ready. Confined to the threads that start and stop the node.
+ * Wires the HTTP server of a broker. It listens from early in startup and reports what the broker is waiting for. The
+ * routes are enabled when the broker is ready. Confined to the threads that start and stop the broker.
  */
 final class HttpApi {
     private static final Logger log = LoggerFactory.getLogger(HttpApi.class);
@@ -78,7 +78,7 @@ final class HttpApi {
         this.registry = http.ofRegistry().map(port -> new HttpVerticle(port, tls, gate, memory));
     }
 
-    /** Begins to listen; returns at once. */
+    /** Starts listening, without blocking. */
     void listen(Vertx vertx) {
         if (!http.enabled()) {
             return;
@@ -88,7 +88,7 @@ final class HttpApi {
                 .limit(http.instances())
                 .forEach(servers::add);
         registry.ifPresent(servers::add);
-        // Close to one another, since all may ask for the one random port; the end of the event loops ends them.
+        // Start the listeners together, since they may share one random port. They stop with the event loops.
         Future<Boolean> loaded =
                 tls.isPresent() ? vertx.executeBlocking(TlsPort::isNative, false) : Future.succeededFuture(false);
         listening = servers.stream()
@@ -97,9 +97,10 @@ final class HttpApi {
     }
 
     /**
-     * Has whoever asks for the health of a starting node told what it waits for.
+     * Makes the health endpoint of a starting broker report what it is waiting for.
      *
-     * @param metadata why the cluster's metadata is not known yet, as part of a sentence; empty once it is
+     * @param metadata supplies the reason why the cluster metadata is not available yet, as a sentence fragment; empty
+     *     once it is
      */
     void tellOfWaiting(Supplier<String> metadata) {
         gate.close(() -> {
@@ -117,19 +118,19 @@ final class HttpApi {
     }
 
     /**
-     * Waits until each listener has begun or failed: a start that is refused at once would otherwise end the event loops under
-     * those that are about to begin.
+     * Waits until each listener has started or failed. Otherwise a startup that fails early would stop the event loops
+     * while listeners are still starting.
      */
     void settle() {
-        Future.join(listening).otherwiseEmpty().await(); // What failed is told by open, if it comes to that.
+        Future.join(listening).otherwiseEmpty().await(); // open() reports the failure, if startup gets that far.
     }
 
     /**
-     * Lets requests in: those of clients, where there is a port for them, and those that other nodes took and that are about what is
-     * here. So the routes are made on every node.
+     * Starts serving requests, both from clients (if there is an HTTP port) and forwarded by other brokers. Because of
+     * forwarding, every broker builds the routes.
      *
-     * @return the addresses for people; none where there is no HTTP
-     * @throws io.millrace.common.ListenException with a sentence for a person
+     * @return the addresses to display; empty if HTTP is disabled
+     * @throws io.millrace.common.ListenException with a user-facing message
      */
     List<String> open(
             Foundation base,
@@ -140,7 +141,7 @@ final class HttpApi {
         Future.all(listening).await();
         List<FigureSource> sources = new ArrayList<>(figures);
         sources.add(heapReport);
-        List<HealthCheck> openPorts = OpenPorts.checks(config); // Once: it may have to ask for the addresses of names.
+        List<HealthCheck> openPorts = OpenPorts.checks(config); // Computed once, because it may need DNS lookups.
         Supplier<List<HealthCheck>> health = () -> health(base, services, openPorts);
         RouteTable routes = new HttpRoutes(config, clock, random, memory, services, insight)
                 .table(
@@ -163,7 +164,7 @@ final class HttpApi {
         return http.enabled() ? addresses() : List.of();
     }
 
-    /** What is answered; empty while requests are not let in. */
+    /** Returns the route table, or empty while requests are not being served. */
     Optional<RouteTable> routes() {
         return gate.routes();
     }
@@ -176,7 +177,7 @@ final class HttpApi {
         return addresses;
     }
 
-    /** The figures of the JVM are bound in the background: nobody waits for them but who asks at once. */
+    /** JVM metrics are bound in the background, so only a very early scrape has to wait for them. */
     private static MetricsResource metrics(
             Vertx vertx, Telemetry telemetry, List<FigureSource> figures, Supplier<List<HealthCheck>> health) {
         List<FigureSource> all = new ArrayList<>(figures);
@@ -222,7 +223,7 @@ final class HttpApi {
         return checks;
     }
 
-    /** A node that refuses producers is ready nevertheless: consumers read from it. */
+    /** A broker that rejects produce requests is still ready, because it serves consumers. */
     private static String room(LogDirState directory, NodeServices services) {
         return services.disks()
                 .reserve()
@@ -231,7 +232,7 @@ final class HttpApi {
                 .orElse("");
     }
 
-    /** Lets no more requests in; the node says that it stops. */
+    /** Stops serving requests and reports that the broker is shutting down. */
     void close() {
         gate.close("the broker is shutting down");
     }

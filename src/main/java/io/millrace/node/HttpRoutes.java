@@ -52,20 +52,20 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
-/** What one node answers over HTTP, put together. Confined to the start of the node. */
+/** Builds the HTTP route table of a broker. Used only during broker startup. */
 final class HttpRoutes {
     private static final long NODE_TIMEOUT_MS = 5_000;
 
-    /** One search at a time has the processor, so that records that come and go keep the others. */
+    /** Searches use at most one CPU, leaving the others to produce and fetch traffic. */
     private static final int SEARCH_THREADS = 1;
 
     private final BrokerConfig config;
     private final Clock clock;
     private final RandomGenerator random;
     private final HttpMemory memory;
-    /** What questions are asked of. */
+    /** The services for read requests. */
     private final NodeServices services;
-    /** What changes are asked of; refuses them on a node that is read-only over HTTP. */
+    /** The services for mutating requests. They reject every change if the HTTP API is read-only. */
     private final NodeServices changing;
 
     private final NodeInsight insight;
@@ -175,7 +175,7 @@ final class HttpRoutes {
         return OpenApi.describing(routes, BuildVersion.text());
     }
 
-    /** Topics as tables, for readers of Apache Iceberg. */
+    /** Routes that expose topics as Apache Iceberg tables. */
     private void tables(
             Vertx vertx,
             RouteTable.Builder routes,

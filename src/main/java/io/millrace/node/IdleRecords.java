@@ -16,9 +16,12 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Names what was kept of a Kafka's metadata and has no effect here, for its administrator. */
+/** Lists the imported Kafka metadata that is retained but has no effect in Millrace, for the operator. */
 final class IdleRecords {
-    /** In force here; or, with topics and levels of features, notes about the Kafka itself that nobody misses. */
+    /**
+     * Not reported: these are either applied or, for topics and feature levels, only describe the Kafka installation
+     * itself.
+     */
     private static final Set<String> NOT_MISSED =
             Set.of(LegacyUsers.KIND, LegacyQuotas.KIND, "TopicRecord", "FeatureLevelRecord");
 
@@ -27,9 +30,10 @@ final class IdleRecords {
     private IdleRecords() {}
 
     /**
-     * One phrase for each kind of thing; none when all is in force.
+     * Returns one phrase per kind of unused metadata, or an empty list if everything is applied.
      *
-     * @param changes what has a place of its own here, settings without effect among it, which are listed as those of a node
+     * @param changes the metadata that has a Millrace equivalent; configs in it that have no effect are listed like
+     *     broker configs
      */
     static List<String> names(
             List<KafkaRecord> kept, List<MetadataChange> changes, boolean accessControlled, boolean withTokens) {

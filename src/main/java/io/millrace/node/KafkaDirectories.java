@@ -32,8 +32,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The directories of an Apache Kafka that a standalone node starts on. What it knew is read before anything is written there, and
- * taken over before any log is opened. Confined to the start of the node.
+ * Imports the Apache Kafka data directories that a standalone broker starts on. Kafka's metadata is read before
+ * anything is written there, and imported before any log is opened. Used only during broker startup.
  */
 final class KafkaDirectories {
     private static final Logger log = LoggerFactory.getLogger(KafkaDirectories.class);
@@ -41,7 +41,10 @@ final class KafkaDirectories {
     private final BrokerConfig config;
     private final Optional<KafkaMetadataLog> metadataLog;
 
-    /** What was read before there was a journal; where there is one, it says whether anything needs to be read. */
+    /**
+     * The Kafka metadata, if it was read before our metadata log existed. Otherwise that log determines whether it must
+     * be read.
+     */
     private final Optional<KafkaMetadata> metadata;
 
     private KafkaDirectories(
@@ -52,9 +55,10 @@ final class KafkaDirectories {
     }
 
     /**
-     * Looks for a metadata log, without changing anything.
+     * Looks for a Kafka metadata log, without modifying anything.
      *
-     * @throws StorageException with a sentence for a person: not understood, in use, another node's
+     * @throws StorageException with a user-facing message, if the directories are unsupported, in use, or belong to
+     *     another broker
      */
     static KafkaDirectories look(BrokerConfig config) throws IOException {
         List<Path> places = places(config);
@@ -75,13 +79,13 @@ final class KafkaDirectories {
         return places;
     }
 
-    /** A Kafka that still runs would go on writing, and another node's directories are none to take over. */
+    /** A running Kafka would keep writing, and another broker's directories must not be imported. */
     private static void requireOurs(BrokerConfig config) throws IOException {
         DirectoryContents.look(places(config), config.nodeId());
         DirectoryContents.requireUnused(places(config));
     }
 
-    /** One of several brokers has a part of the records: the other partitions would be there, and empty. */
+    /** A broker of a multi-broker cluster holds only some partitions. The others would appear to exist but be empty. */
     private static KafkaMetadata readWhole(KafkaMetadataLog log, int nodeId) throws IOException {
         KafkaMetadata metadata = read(log);
         List<TopicPartition> elsewhere = metadata.notOn(nodeId);
@@ -110,7 +114,7 @@ final class KafkaDirectories {
         }
     }
 
-    /** Commits what the metadata does not know yet; false when there is nothing new. */
+    /** Commits the Kafka metadata that has not been imported yet. Returns false if there is none. */
     boolean takeOver(ClusterStore store) throws IOException {
         ClusterState state = store.state();
         if (metadataLog.isEmpty() || state.legacy().covers(metadataLog.get().state())) {
@@ -145,8 +149,8 @@ final class KafkaDirectories {
     }
 
     /**
-     * Tells the Kafka of the leader epochs that have begun here since {@code before}, for the day when it has its directories back. The
-     * metadata learns first what its log will look like, or the next start would take that for a Kafka that has run.
+     * Writes the leader epochs started since {@code before} to Kafka's metadata log, so that a rollback to Kafka works.
+     * The expected state of that log is committed first; otherwise the next startup would conclude that Kafka had run.
      */
     void tellOfTerms(ClusterStore store, ClusterImage before) throws IOException {
         ClusterState state = store.state();
@@ -170,7 +174,7 @@ final class KafkaDirectories {
         }
     }
 
-    /** The Kafka put aside what was made here since the last takeover, when it had the directories again. */
+    /** If Kafka ran on the directories again, it set aside as strays the logs created here since the last import. */
     private void bringBackStrays(ClusterState state) throws IOException {
         Map<TopicId, String> topics = state.image().topicsById().values().stream()
                 .collect(Collectors.toMap(TopicRegistration::id, TopicRegistration::name));

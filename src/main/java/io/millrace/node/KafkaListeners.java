@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The ports for Kafka's clients, and the look at their certificates. Confined to the thread that starts the node. */
+/** Starts the Kafka protocol listeners and the monitoring of their certificates. Confined to the startup thread. */
 final class KafkaListeners {
     private static final Logger log = LoggerFactory.getLogger(KafkaListeners.class);
 
@@ -71,10 +71,10 @@ final class KafkaListeners {
     }
 
     /**
-     * Lets clients in.
+     * Starts accepting client connections.
      *
-     * @return the addresses for people
-     * @throws io.millrace.common.ListenException with a sentence for a person: a port in use
+     * @return the addresses to display
+     * @throws io.millrace.common.ListenException with a user-facing message, for example if a port is in use
      */
     List<String> start() {
         Vertx vertx = node.vertx();
@@ -90,7 +90,7 @@ final class KafkaListeners {
         return addresses(servers.get(0).boundPorts());
     }
 
-    /** The memory of requests and responses, and the connections that wait for it or were rejected. */
+    /** Metrics for request and response memory, and for connections that are waiting for it or were rejected. */
     static FigureSource memoryFigures(KafkaEndpoint endpoint) {
         NetworkMemory memory = endpoint.memory();
         return out -> {

@@ -12,7 +12,7 @@ import io.millrace.service.metadata.ConfigService;
 import io.millrace.service.metadata.TopicService;
 import io.millrace.share.AcknowledgementMeters;
 
-/** What writes dead letters on one node and counts what share consumers say, put together. Immutable. */
+/** The components of a broker that write DLQ records and count share consumer acknowledgements. Immutable. */
 record LetterOffice(
         DeadLetterTopics topics,
         DeadLetters letters,

@@ -25,7 +25,7 @@ import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Brings the metadata of a standalone node and what its disks hold together, before anything is served. */
+/** Reconciles the metadata of a standalone broker with the contents of its disks before it serves requests. */
 final class MetadataStart {
     private static final Logger log = LoggerFactory.getLogger(MetadataStart.class);
 
@@ -38,8 +38,8 @@ final class MetadataStart {
     }
 
     /**
-     * Effective config of a topic by its name, for logs that are loaded before anything is published. One that nobody knows may
-     * have been compacted: gaps in it are no damage.
+     * Returns a topic's effective config, for logs that are loaded before the first image is published. An unknown
+     * topic may have been compacted, so offset gaps in it are not treated as corruption.
      */
     TopicConfig topicConfig(String topic) {
         ClusterImage image = store.state().image();
@@ -49,10 +49,10 @@ final class MetadataStart {
     }
 
     /**
-     * Commits what the metadata must learn: the cluster's name, this node, topics found on disk.
+     * Commits any missing metadata: the cluster ID, this broker, and topics found on disk.
      *
-     * @param tookOver whether the metadata has just learned what a Kafka knew, and with it new terms of all partitions
-     * @throws StorageException when the logs and the metadata are of different clusters
+     * @param tookOver whether Kafka metadata was just imported, which started a new leader epoch on every partition
+     * @throws StorageException if the logs and the metadata belong to different clusters
      */
     void reconcile(LogManager logs, RandomGenerator random, boolean tookOver) throws IOException {
         List<FoundLog> found = logs.logs().stream().map(MetadataStart::describe).toList();
@@ -80,7 +80,7 @@ final class MetadataStart {
         }
     }
 
-    /** They may be what a Kafka had left behind, so they are for a person to remove. */
+    /** These logs may have been left behind by Kafka, so removing them is left to the operator. */
     private void tellOfDeleted(LogManager logs) {
         List<Path> left = logs.logs().stream()
                 .filter(found -> store.state().deletedTopics().containsKey(found.topicId()))

@@ -41,9 +41,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One node, put together: the composition root and the only code that sees every package.
+ * A broker: the composition root, and the only code that depends on every package.
  *
- * <p>Started and closed on threads of the command line, step by step; a start that fails undoes the steps before it.
+ * <p>It is started and closed step by step on CLI threads. A failed startup undoes the steps completed so far.
  */
 public final class MillraceBroker implements RunningNode {
     private static final Logger log = LoggerFactory.getLogger(MillraceBroker.class);
@@ -75,17 +75,18 @@ public final class MillraceBroker implements RunningNode {
         this.http = new HttpApi(config, security, heap, heapMonitor.report(), clock, random);
     }
 
-    /** Starts a node in a process that it shares with other work, and that it therefore never ends. */
+    /** Starts an embedded broker, which shares its process with other code and therefore never exits it. */
     public static MillraceBroker start(BrokerConfig config, Clock clock) throws IOException {
         return start(config, clock, SHARED_PROCESS);
     }
 
     /**
-     * Starts a node, alone or as one of several as its config says, and returns when clients can use it.
+     * Starts a standalone or clustered broker, depending on the config, and returns when it is ready for clients.
      *
-     * @param exit ends the process at once with this message; called when the heap is exhausted
-     * @throws IOException with a sentence for a person: directories that cannot be used, no way to the other nodes
-     * @throws io.millrace.common.ListenException with a sentence for a person: a port in use
+     * @param exit exits the process immediately with the given message; called when the heap is exhausted
+     * @throws IOException with a user-facing message, if the directories are unusable or the other brokers are
+     *     unreachable
+     * @throws io.millrace.common.ListenException with a user-facing message, for example if a port is in use
      */
     public static MillraceBroker start(BrokerConfig config, Clock clock, Consumer<String> exit) throws IOException {
         LogSettings.apply(config.logsJson() ? LogFormat.JSON : LogFormat.TEXT);
@@ -96,7 +97,7 @@ public final class MillraceBroker implements RunningNode {
         return start(config, clock, exit, alone ? MillraceBroker::alone : MillraceBroker::join);
     }
 
-    /** Starts one of several nodes over a way to the others that is open already. */
+    /** Starts a clustered broker over a cluster connection that is already open. */
     static MillraceBroker start(BrokerConfig config, Clock clock, ClusterLink link) throws IOException {
         return start(config, clock, SHARED_PROCESS, broker -> {
             broker.listenForHttp(link.vertx());
@@ -132,7 +133,7 @@ public final class MillraceBroker implements RunningNode {
         }
     }
 
-    /** What this node answers over HTTP. */
+    /** Returns this broker's HTTP routes. */
     RouteTable routes() {
         return http.routes().orElseThrow();
     }
@@ -171,15 +172,16 @@ public final class MillraceBroker implements RunningNode {
         steps.done("the HTTP listeners", http::settle);
     }
 
-    /** The part of a start that differs between a node of its own and one of several. */
+    /** The part of startup that differs between a standalone and a clustered broker. */
     @FunctionalInterface
     private interface Groundwork {
         Foundation lay(MillraceBroker broker) throws IOException;
     }
 
     /**
-     * The order of a start: parts are made, they start, they follow the images, clients come. A stop undoes the steps that the parts
-     * note, the last one first; coordinators, replication and reads note theirs behind the metadata, to end before it.
+     * Startup order: create the components, start them, subscribe them to metadata images, accept clients. Shutdown
+     * undoes the registered steps in reverse. Coordinators, replication and reads register their steps after the
+     * metadata, so that they stop before it.
      */
     private void start(Foundation base) throws IOException {
         NodeBasis node = new NodeBasis(config, clock, random, steps, base, heap);

@@ -13,7 +13,7 @@ import io.millrace.share.ShareOffsets;
 import io.vertx.core.Future;
 import java.util.function.Supplier;
 
-/** Topics of other clusters on one node, put together. Confined to the thread that starts the node. */
+/** Wires the mirroring of topics from other clusters on a broker. Confined to the startup thread. */
 final class Mirrors {
     private final NodeBasis node;
     private final NodeMetadata metadata;
@@ -33,15 +33,15 @@ final class Mirrors {
                 node.clock());
     }
 
-    /** Copies what the images say, behind the hosting of partitions. */
+    /** Subscribes mirroring to metadata images, after partition hosting. */
     void follow() {
         metadata.tell(open);
     }
 
     /**
-     * Begins the regular work.
+     * Starts the periodic mirroring tasks.
      *
-     * @param positionsTopic makes the topic for positions of groups where there is none
+     * @param positionsTopic creates the consumer offsets topic if it does not exist
      */
     MirrorService serve(
             MetadataCommands commands,

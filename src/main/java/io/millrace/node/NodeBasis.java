@@ -7,10 +7,10 @@ import io.vertx.core.Vertx;
 import java.util.random.RandomGenerator;
 
 /**
- * What every part of a node is given. Immutable, but for the steps.
+ * The context passed to every broker component. Immutable, except for {@code steps}.
  *
- * @param config what the node was started with
- * @param steps where a part notes how it is stopped
+ * @param config the startup config
+ * @param steps where a component registers its shutdown action
  * @param heap limits the state that clients create
  */
 record NodeBasis(

@@ -33,7 +33,7 @@ import io.millrace.telemetry.EventLoopLag;
 import io.millrace.tiering.TierFigures;
 import java.util.List;
 
-/** The figures of one node, put together. Confined to the start of the node. */
+/** Wires the metrics of a broker. Used only during broker startup. */
 final class NodeFigures {
     private final NodeBasis node;
     private final NodeMetadata metadata;
@@ -66,7 +66,7 @@ final class NodeFigures {
                         .orElse(image.brokers().keySet()));
     }
 
-    /** Counts changes of in-sync sets from the first image on. */
+    /** Counts ISR changes, starting with the first image. */
     void follow() {
         metadata.tell(replicas);
     }
@@ -110,7 +110,7 @@ final class NodeFigures {
                         .count());
     }
 
-    /** What people may want to see of this node; its history begins here. */
+    /** Creates the monitoring view of this broker and starts recording its history. */
     NodeInsight insight(KafkaEndpoint endpoint) {
         NodeHistory history = new NodeHistory(
                 node.clock(),

@@ -15,8 +15,8 @@ import io.vertx.core.Vertx;
 import java.util.List;
 
 /**
- * The metadata as this node follows and changes it. Its controller begins last of those that are told of images. Confined to the
- * thread that starts the node, but for {@link #config}.
+ * This broker's access to the cluster metadata, for reading and updating. Its controller starts after all other image
+ * listeners. Confined to the startup thread, except for {@link #config}.
  */
 final class NodeMetadata {
     private final NodeBasis node;
@@ -40,12 +40,12 @@ final class NodeMetadata {
                 .orElseGet(() -> new ControllerVerticle(base.store(), List.of()));
     }
 
-    /** Adds somebody to be told of every image, behind those added before; only until the start. */
+    /** Adds an image listener, which is notified after those added earlier. Must be called before {@link #start}. */
     void tell(ImageListener listener) {
         controller.tell(listener);
     }
 
-    /** Deploys the controller, when all that follow its images are known to it; partitions are open when this returns. */
+    /** Deploys the controller once all image listeners are registered. Partitions are open when this returns. */
     void start() {
         Vertx vertx = node.vertx();
         DeploymentOptions worker = new DeploymentOptions()
@@ -59,7 +59,7 @@ final class NodeMetadata {
         });
     }
 
-    /** In its roles: it shows the cluster, and takes commands about it. */
+    /** Returns the controller, which provides the cluster view and accepts metadata commands. */
     ControllerVerticle controller() {
         return controller;
     }
@@ -68,7 +68,7 @@ final class NodeMetadata {
         return decisions;
     }
 
-    /** The settings of this node that are in force now. Any thread. */
+    /** Returns the current effective broker config. May be called from any thread. */
     BrokerConfig config() {
         return EffectiveConfigs.ofBroker(node.config(), controller.image());
     }

@@ -14,7 +14,7 @@ import io.millrace.partition.housekeeping.ReplicaMoves;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** The partitions of this node, and who owns, opens and tidies them. Confined to the thread that starts the node. */
+/** Wires the partitions of a broker: their owners, hosting and housekeeping. Confined to the startup thread. */
 final class NodePartitions {
     private final NodeBasis node;
     private final NodeMetadata metadata;
@@ -35,20 +35,20 @@ final class NodePartitions {
         this.doubt = doubt;
     }
 
-    /** Partitions that no other node copies. */
+    /** Creates the partitions of a standalone broker, without replication. */
     static NodePartitions alone(NodeBasis node, NodeMetadata metadata, OpenPartitions open) {
         PartitionVerticles owners = new PartitionVerticles(
                 node.vertx(), node.config(), node.clock(), open.directory(), new SocketWorkers(node.vertx())::on);
         return new NodePartitions(node, metadata, open, owners, Optional::empty);
     }
 
-    /** Starts the owners, which have no partition yet. */
+    /** Starts the partition owners, initially without partitions. */
     void start() {
         node.steps().done("the partition owners", () -> owners.stop().await());
         owners.start().await();
     }
 
-    /** Opens from the first image on what the images give to this node. */
+    /** Subscribes to metadata images and opens the partitions that they assign to this broker. */
     void follow() {
         BrokerConfig config = node.config();
         PartitionHosting hosting = new PartitionHosting(
@@ -62,16 +62,16 @@ final class NodePartitions {
         metadata.tell(hosting);
         metadata.tell(new InstanceScaling(
                 owners, image -> EffectiveConfigs.ofBroker(config, image).partitionInstances()));
-        // Undone behind the controller: as long as images come, there are files to open.
+        // Stopped after the controller, because any new image may require opening files.
         node.steps().done("partition hosting", () -> hosting.stop().await());
     }
 
-    /** Has reads from disk end before everything that has started up to now. */
+    /** Makes disk reads stop before everything started so far. */
     void endReadsFirst() {
         node.steps().done("disk reads", () -> open.coldReads().drain().await());
     }
 
-    /** Moves between directories; those that a stop has interrupted go on. */
+    /** Sets up replica moves between log directories, and resumes those interrupted by a shutdown. */
     ReplicaMoves moves() {
         ReplicaMoves moves = new ReplicaMoves(
                 node.vertx(),
@@ -85,7 +85,7 @@ final class NodePartitions {
         return moves;
     }
 
-    /** Not started yet. */
+    /** Creates the housekeeping task without starting it. */
     Housekeeping housekeeping() {
         Housekeeping housekeeping = new Housekeeping(
                 node.vertx(),
@@ -102,7 +102,7 @@ final class NodePartitions {
         return open;
     }
 
-    /** Why they are closed to clients for the moment: users and rules may be others than this node knows. */
+    /** Supplies the error for clients while this broker's credentials and ACLs may be stale. */
     Supplier<Optional<Refusal>> doubt() {
         return doubt;
     }

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** The restore of one node, as its command goes through it. Confined to one thread. */
+/** Implements the steps of the restore command for one broker. Confined to one thread. */
 public final class NodeRestore implements Restoration {
     private final BrokerConfig config;
     private final StoredCluster cluster;
@@ -30,7 +30,7 @@ public final class NodeRestore implements Restoration {
         this.restore = restore;
     }
 
-    /** Finds out what the store has for the node of a configuration. */
+    /** Determines what remote storage holds for the configured broker. */
     public static NodeRestore plan(BrokerConfig config, Map<String, String> environment, String id, Clock clock) {
         RemoteStoreConfig remote = config.remoteStore()
                 .orElseThrow(() -> CommandFailure.usage(

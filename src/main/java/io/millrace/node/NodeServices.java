@@ -60,9 +60,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The use cases of one node, for the Kafka protocol and for HTTP. Immutable.
+ * The services of a broker, shared by the Kafka protocol and HTTP. Immutable.
  *
- * @param doubt why users and rules may be others than this node knows; empty as a rule
+ * @param doubt supplies an error while this broker's credentials and ACLs may be stale; normally empty
  */
 record NodeServices(
         BrokerConfig config,
@@ -94,7 +94,7 @@ record NodeServices(
         Supplier<Optional<Refusal>> doubt) {
     private static final Logger log = LoggerFactory.getLogger(NodeServices.class);
 
-    /** The Kafka protocol over them. */
+    /** Builds the Kafka API handlers on top of these services. */
     ApiTable apis(HeapBudget heap, Clock clock, RandomGenerator random) {
         ApiTable.Builder apis = ApiTable.builder();
         ConnectionApis.addTo(apis, cluster, config.nodeId());
@@ -123,7 +123,10 @@ record NodeServices(
         return trail.isOn() ? guarded.watched(new RequestAudit(trail, cluster, access.isOn())) : guarded;
     }
 
-    /** Whether every node does: one that does not would take the members' tasks away when it comes to coordinate their group. */
+    /**
+     * Returns whether all brokers support streams groups. One that does not would revoke the members' tasks on becoming
+     * their coordinator.
+     */
     private boolean knowStreamsGroups() {
         return config.cluster().isStandalone() || cluster.level() >= ChangeKind.STREAMS_GROUPS.number();
     }
@@ -133,7 +136,7 @@ record NodeServices(
         return new TokenService(metadata, cluster, tokens, TokenSecrets.of(tokens.secretKey()), clock);
     }
 
-    /** Without a super user, nobody could make the first rule. */
+    /** Without a super user, no principal could create the first ACL. */
     private void warnIfShut() {
         boolean ruled = !cluster.image().security().rules().byPattern().isEmpty();
         if (config.accessControlled() && config.superUsers().isEmpty() && !config.openWithoutRules() && !ruled) {
@@ -142,7 +145,7 @@ record NodeServices(
         }
     }
 
-    /** Who may do what on this node. */
+    /** Returns this broker's access control. */
     AccessControl access() {
         return access(config, cluster);
     }
@@ -154,7 +157,7 @@ record NodeServices(
         return new AccessControl(policy, () -> cluster.image().security().rules());
     }
 
-    /** These services with everything refused that changes something. */
+    /** Returns a view of these services that rejects all mutations. */
     NodeServices readOnly() {
         return over(new ReadOnlyMetadata(metadata))
                 .with(
@@ -169,7 +172,7 @@ record NodeServices(
                         ReadOnlyServices.transactions(transactions));
     }
 
-    /** These services with commands about the metadata decided and not committed, to see what would come of them. */
+    /** Returns a dry-run view of these services, in which metadata commands are evaluated but not committed. */
     NodeServices tentative() {
         return over(new DryRunMetadata(metadata));
     }

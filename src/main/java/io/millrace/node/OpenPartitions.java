@@ -5,14 +5,14 @@ import io.millrace.partition.waiting.BlockingPool;
 import io.vertx.core.Vertx;
 
 /**
- * The partitions that are open on this node, and the threads that read them from disk.
+ * The open partitions of this broker, and the threads that read them from disk.
  *
- * @param coldReads for what is not in memory any more
+ * @param coldReads the pool for reads of data that is no longer in memory
  */
 record OpenPartitions(PartitionDirectory directory, BlockingPool coldReads) {
     private static final int COLD_READ_THREADS = 4;
 
-    /** None yet. */
+    /** Creates an instance with no open partitions. */
     static OpenPartitions none(Vertx vertx) {
         return new OpenPartitions(
                 new PartitionDirectory(), new BlockingPool(vertx, "millrace-reads", COLD_READ_THREADS));

@@ -3,7 +3,10 @@ package io.millrace.node;
 import io.millrace.node.member.LostMembers;
 import io.millrace.peer.EventBusPeerCalls;
 
-/** Makes the calls between nodes, which end when the other node is lost. Confined to the start of the node. */
+/**
+ * Creates the inter-broker RPC client, whose calls fail when the target broker is lost. Used only during broker
+ * startup.
+ */
 final class Peers {
     private Peers() {}
 

@@ -36,7 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Services that answer questions and refuse whatever would change something. Stateless. */
+/** Read-only views of the services, which reject all mutations. Stateless. */
 public final class ReadOnlyServices {
     public static final String SENTENCE =
             "This broker rejects changes over HTTP because http.read.only=true is set. Use a Kafka client.";
@@ -49,19 +49,19 @@ public final class ReadOnlyServices {
         return new Outcome.Refused<>(REFUSAL);
     }
 
-    /** Appends nothing. */
+    /** Rejects all appends. */
     public static ProduceService produce() {
         return (commands, transaction, acks, timeoutMs) ->
                 Future.succeededFuture(Collections.nCopies(commands.size(), refused()));
     }
 
-    /** Ends no transaction. */
+    /** Rejects all marker writes. */
     public static TransactionMarkers markers() {
         return marker ->
                 Future.succeededFuture(Collections.nCopies(marker.partitions().size(), Optional.of(REFUSAL)));
     }
 
-    /** Describes groups and tells what they committed. */
+    /** Allows only describing groups and fetching their committed offsets. */
     public static GroupService groups(GroupService groups) {
         return new GroupService() {
             @Override
@@ -84,7 +84,7 @@ public final class ReadOnlyServices {
                 || command instanceof RebalanceHistory;
     }
 
-    /** Lists and describes transactions. */
+    /** Allows only listing and describing transactions. */
     public static TransactionService transactions(TransactionService transactions) {
         return new TransactionService() {
             @Override
@@ -123,7 +123,7 @@ public final class ReadOnlyServices {
         };
     }
 
-    /** Gives nobody records to work on, and none back. */
+    /** Rejects acquiring and acknowledging records. */
     public static ShareVisits shares(ShareVisits shares) {
         return new ShareVisits() {
             @Override
@@ -150,12 +150,12 @@ public final class ReadOnlyServices {
 
             @Override
             public void leave(String groupId, String memberId) {
-                // Nobody was let in.
+                // No consumer was admitted.
             }
         };
     }
 
-    /** Finds offsets and deletes nothing. */
+    /** Allows offset lookups and rejects record deletion. */
     public static OffsetService offsets(OffsetService offsets) {
         return new OffsetService() {
             @Override
@@ -175,7 +175,7 @@ public final class ReadOnlyServices {
         };
     }
 
-    /** Describes directories and moves nothing. */
+    /** Allows describing log directories and rejects replica moves. */
     public static LogDirService logDirs(LogDirService logDirs) {
         return new LogDirService() {
             @Override

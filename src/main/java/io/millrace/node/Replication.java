@@ -30,7 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** The copying of partitions between this node and the others, put together. Started and stopped by the broker. */
+/** Wires partition replication between this broker and the others. Started and stopped by the broker. */
 final class Replication {
     private final PartitionVerticles partitions;
     private final ReplicaFetching fetching;
@@ -96,7 +96,10 @@ final class Replication {
         };
     }
 
-    /** One owner alone does the copying too, on its thread; several would wait for the one that does it. */
+    /**
+     * A single partition owner also runs replication on its thread. With several owners, the others would have to wait
+     * for that one.
+     */
     private static Context replicationContext(SocketWorkers workers, int owners) {
         return workers.on(owners == 1 ? PartitionVerticles.ownerThread(0) : "millrace-replication");
     }
@@ -109,7 +112,7 @@ final class Replication {
         return partitions;
     }
 
-    /** Serves followers, and hears of nodes that are gone. */
+    /** Starts serving followers and subscribes to the loss of brokers. */
     void start(Membership membership) {
         server.start().await();
         new LostMembers(membership).onLost(node -> {

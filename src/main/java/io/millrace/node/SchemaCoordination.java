@@ -18,7 +18,7 @@ import io.millrace.service.schema.SchemaLog;
 import io.millrace.service.schema.Schemas;
 import io.vertx.core.Future;
 
-/** What keeps the schema registry on one node, put together. Confined to the start of the node. */
+/** Wires the schema registry of a broker. Used only during broker startup. */
 final class SchemaCoordination {
     private static final int COMMIT_TIMEOUT_MS = 5_000;
     private static final int LOAD_BUFFER_BYTES = 4 << 20;
@@ -43,7 +43,7 @@ final class SchemaCoordination {
         this.hosting = hosts.of(kind);
     }
 
-    /** To be told of images behind the hosting of partitions. */
+    /** Returns the image listener, to be registered after partition hosting. */
     ImageListener listener() {
         return hosting;
     }
@@ -56,7 +56,9 @@ final class SchemaCoordination {
         return hosting.stop();
     }
 
-    /** Answers other nodes from now on. The topic is as safe as that of groups, and has one partition. */
+    /**
+     * Starts serving other brokers. The schemas topic has one partition and the same durability as the offsets topic.
+     */
     Schemas serve(PeerCalls peers, InternalTopicService topics, FetchService fetches) {
         SchemaLog log = new SchemaLog(fetches, partitions, cluster, peers, node.nodeId());
         log.serve().await();

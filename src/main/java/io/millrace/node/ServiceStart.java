@@ -50,9 +50,12 @@ import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.util.Optional;
 
-/** Makes the use cases of a node over its parts, and starts what works for them alone. Confined to the start of the node. */
+/**
+ * Creates the services of a broker from its components, and starts the background work that only they need. Used only
+ * during broker startup.
+ */
 final class ServiceStart {
-    /** Of what it did not use for so long, a client may make up at once: the ten seconds over which Kafka takes the mean. */
+    /** A client may use this much unused quota in a burst. It matches the ten seconds over which Kafka averages. */
     private static final long QUOTA_WINDOW_MS = 10_000;
 
     private final NodeBasis node;

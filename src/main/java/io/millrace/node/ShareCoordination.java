@@ -32,9 +32,9 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** What keeps and serves share groups on one node, put together. Confined to the start of the node, but for {@link #states}. */
+/** Wires share group state and serving on a broker. Used only during broker startup, except for {@link #states}. */
 final class ShareCoordination {
-    /** Read within a second when a node takes a partition of states over. */
+    /** Few enough to load within a second when a broker takes over a state partition. */
     private static final long MAX_STATE_RECORDS = 100_000;
 
     private final Vertx vertx;
@@ -46,7 +46,7 @@ final class ShareCoordination {
     private final CoordinatorHeap heap;
     private final CoordinatorHosting<ShareEvent> hosting;
 
-    /** Set before the first request of a client is taken. */
+    /** Set before the first client request is accepted. */
     private volatile @Nullable ShareStateStore states;
 
     ShareCoordination(NodeBasis node, ShardHosts hosts, ClusterView cluster) {
@@ -70,7 +70,7 @@ final class ShareCoordination {
         hosting.reserveForFailover(heap);
     }
 
-    /** To be told of images behind the hosting of partitions, in this order. */
+    /** Returns the image listeners, to be registered in this order after partition hosting. */
     List<ImageListener> listeners() {
         return List.of(settings, hosting);
     }
@@ -87,7 +87,7 @@ final class ShareCoordination {
         return settings;
     }
 
-    /** What coordinators of groups want done for share groups, in front of what they want otherwise. */
+    /** Handles the group coordinator's share group effects and delegates the rest to {@code others}. */
     Effects effects(Effects others) {
         return new ShareEffects(this::states, others);
     }
@@ -96,7 +96,7 @@ final class ShareCoordination {
         return Objects.requireNonNull(states, "the share coordinator has not started yet");
     }
 
-    /** Serves share consumers from now on. */
+    /** Starts serving share consumers. */
     ShareService serve(
             PeerCalls peers,
             InternalTopicService topics,

@@ -5,8 +5,9 @@ import io.vertx.core.spi.JsonFactory;
 import io.vertx.core.spi.json.JsonCodec;
 
 /**
- * Tells Vert.x to read and write JSON without Jackson's databind. It would take that because it is there, which schemas are the reason
- * for, and load some hundred classes at each start. Found through {@code META-INF/services}.
+ * Makes Vert.x read and write JSON without Jackson databind. Databind is on the class path for schema support, so
+ * Vert.x would otherwise use it and load several hundred classes at each startup. Discovered through {@code
+ * META-INF/services}.
  */
 public final class SmallJson implements JsonFactory {
     private static final JsonCodec CODEC = new JacksonCodec();

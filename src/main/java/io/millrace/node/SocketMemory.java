@@ -1,15 +1,15 @@
 package io.millrace.node;
 
-/** Where the buffers of all sockets come from. Stateless. */
+/** Configures the buffer allocator for all sockets. Stateless. */
 public final class SocketMemory {
     private static final String ALLOCATOR = "io.netty.allocator.type";
 
     private SocketMemory() {}
 
     /**
-     * Gives sockets under TLS and those of HTTP the pool that Kafka's plain sockets use. With Netty's default, which asks the system for
-     * each large buffer, producers over TLS cost a sixth more processor time. To be called before Netty makes its first buffer; a
-     * system property that is set already stays.
+     * Makes TLS and HTTP sockets use the same buffer pool as plaintext Kafka sockets. Netty's default allocates each
+     * large buffer from the OS, which costs a sixth more CPU time for TLS producers. Must be called before Netty
+     * allocates its first buffer. System properties that are already set are kept.
      */
     public static void share() {
         setDefault(ALLOCATOR, "pooled");

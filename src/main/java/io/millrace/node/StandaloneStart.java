@@ -13,7 +13,10 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
-/** Lays the foundation of a node of its own: the metadata is its journal alone. Confined to the thread that starts it. */
+/**
+ * Bootstraps a standalone broker, whose metadata comes only from its local metadata log. Confined to the startup
+ * thread.
+ */
 final class StandaloneStart {
     private StandaloneStart() {}
 

@@ -13,9 +13,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Changes of the metadata that a start makes before the node has a controller: decided again as often as others were quicker, or as
- * nobody knows what became of them, since the cluster may be changing its members at that moment. What is decided must see by the
- * state that it is in force already. Confined to the thread that starts the node.
+ * Commits metadata changes during startup, before the broker has a controller. A change is recomputed and retried if it
+ * loses a race or its outcome is unknown, which can happen while the cluster membership changes. Each decision must
+ * therefore detect from the state whether it has already been applied. Confined to the startup thread.
  */
 final class StartCommits {
     private static final Logger log = LoggerFactory.getLogger(StartCommits.class);
@@ -29,7 +29,7 @@ final class StartCommits {
         this.nodeId = nodeId;
     }
 
-    /** Decides and commits. */
+    /** Computes a change from the current state and commits it. */
     <R> R commit(Function<ClusterState, Decision<R>> decide) throws IOException {
         ClusterState state = store.state();
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
@@ -45,7 +45,8 @@ final class StartCommits {
                 }
                 state = ((CommitOutcome.Conflict) outcome).current();
             } catch (UndecidedCommit nobodyKnows) {
-                // Patient for long: who gives up is missing for the majority that is waited for.
+                // Keep retrying for a long time: a broker that gives up is missing from the majority that the others
+                // are waiting for.
                 if (nobodyKnows.isLast() || attempt == MAX_ATTEMPTS - 1) {
                     throw nobodyKnows;
                 }

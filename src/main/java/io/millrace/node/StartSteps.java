@@ -6,8 +6,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What has been started so far, each step with the way to undo it. Undone in reverse order, every step even when one
- * before it failed. Confined to the thread that starts or stops the node, but for {@link #undoing}.
+ * The completed startup steps, each with its shutdown action. The actions run in reverse order, and all run even if one
+ * fails. Confined to the thread that starts or stops the broker, except for {@link #undoing}.
  */
 final class StartSteps {
     private static final Logger log = LoggerFactory.getLogger(StartSteps.class);
@@ -17,21 +17,21 @@ final class StartSteps {
 
     private record Step(String name, Undo undo) {}
 
-    /** The way back from one step. */
+    /** The shutdown action of one step. */
     @FunctionalInterface
     interface Undo {
         void run() throws Exception;
     }
 
-    /** Notes that a step is done, and how to undo it. */
+    /** Records a completed step and its shutdown action. */
     void done(String name, Undo undo) {
         done.push(new Step(name, undo));
     }
 
     /**
-     * Undoes every step, the last one first.
+     * Undoes all steps in reverse order.
      *
-     * @return whether all could be undone; the log says which could not
+     * @return whether all succeeded; failures are logged
      */
     boolean undo() {
         boolean clean = true;
@@ -49,7 +49,7 @@ final class StartSteps {
         return clean;
     }
 
-    /** Name of the step that is being undone; empty when none is. Any thread. */
+    /** Returns the name of the step being undone, or an empty string. May be called from any thread. */
     String undoing() {
         return undoing;
     }

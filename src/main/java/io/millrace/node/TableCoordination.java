@@ -14,11 +14,14 @@ import io.millrace.service.metadata.InternalTopicService;
 import io.millrace.tables.TableShards;
 import io.vertx.core.Future;
 
-/** What says which files the tables of topics consist of, put together on one node. Confined to the start of the node. */
+/**
+ * Wires the table coordinator of a broker, which tracks the files that make up each topic's table. Used only during
+ * broker startup.
+ */
 final class TableCoordination {
     private static final int COMMIT_TIMEOUT_MS = 5_000;
     private static final int LOAD_BUFFER_BYTES = 4 << 20;
-    /** Tables spread over the nodes that lead these. */
+    /** Tables are distributed across the leaders of these shards. */
     private static final int SHARDS = 8;
 
     private final NodeBasis node;
@@ -38,7 +41,7 @@ final class TableCoordination {
         this.hosting = hosts.of(kind);
     }
 
-    /** To be told of images behind the hosting of partitions. */
+    /** Returns the image listener, to be registered after partition hosting. */
     ImageListener listener() {
         return hosting;
     }
@@ -51,7 +54,7 @@ final class TableCoordination {
         return hosting.stop();
     }
 
-    /** The topic is as safe as that of groups. */
+    /** The internal topic has the same durability as the offsets topic. */
     TableShards shards(InternalTopicService topics) {
         InternalTopic groups = node.config().groups().offsetsTopic();
         InternalTopic wanted = new InternalTopic(

@@ -30,15 +30,18 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** What makes tables of topics on one node, put together. Confined to the start of the node, but for {@link #standings}. */
+/**
+ * Wires the components of a broker that materialize topics as tables. Used only during broker startup, except for
+ * {@link #standings}.
+ */
 final class TableOffice {
     private final NodeBasis node;
     private final ClusterView cluster;
     private final BlockingPool reads;
     private final TableShards shards;
-    /** Null until it is open. */
+    /** Null until opened. */
     private volatile @Nullable TableWork work;
-    /** Null until it is open. */
+    /** Null until opened. */
     private volatile @Nullable TableUpkeep upkeep;
 
     TableOffice(NodeBasis node, ClusterView cluster, BlockingPool reads, TableShards shards) {
@@ -48,13 +51,13 @@ final class TableOffice {
         this.shards = shards;
     }
 
-    /** How the tables stand that this node keeps up to date. */
+    /** Returns the status of the tables that this broker keeps up to date. */
     List<TableStanding> standings() {
         TableWork open = work;
         return open == null ? List.of() : open.standings();
     }
 
-    /** What somebody should know of the tables that this node coordinates. */
+    /** Returns the problems found in the tables that this broker coordinates. */
     List<TableFinding> findings(long nowMs) {
         TableUpkeep open = upkeep;
         List<TableFinding> found = new ArrayList<>(open == null ? List.of() : open.losses(nowMs));
@@ -62,10 +65,10 @@ final class TableOffice {
         return found;
     }
 
-    /** What HTTP needs of it. */
+    /** The components that the HTTP API needs. */
     record Open(Tables tables, DataFiles files) {}
 
-    /** Begins the work, which ends before everything that has started up to now. */
+    /** Starts the table tasks. They stop before everything started so far. */
     Open open(
             PeerCalls peers, RoutedReads records, RoutedOffsets offsets, SchemaLookup schemas, ConfigService configs) {
         Supplier<UUID> random = () -> random(node.random());
@@ -108,7 +111,7 @@ final class TableOffice {
         return new Open(new Tables(node.vertx(), shards, begun, tidied), files);
     }
 
-    /** Marked as random, as readers expect of the names of tables. */
+    /** Sets the version bits of a random UUID, as readers expect for table IDs. */
     private static UUID random(RandomGenerator random) {
         long version = (random.nextLong() & ~0xF000L) | 0x4000L;
         return new UUID(version, (random.nextLong() >>> 2) | Long.MIN_VALUE);

@@ -15,9 +15,12 @@ import io.millrace.tables.TableLog;
 import io.vertx.core.Future;
 import java.util.List;
 
-/** The records of topics for their tables, from whichever node leads them. Thread-safe because it has no state of its own. */
+/**
+ * Reads a topic's records for its table from whichever broker leads the partition. Thread-safe because it has no state
+ * of its own.
+ */
 record TableRecords(RoutedReads reads, RoutedOffsets offsets) implements TableLog {
-    /** So long the object store may take for a piece; then it is tried again later. */
+    /** The timeout for one read from remote storage. After a timeout, the read is retried later. */
     private static final int STORE_PATIENCE_MS = 20_000;
 
     @Override
@@ -59,7 +62,10 @@ record TableRecords(RoutedReads reads, RoutedOffsets offsets) implements TableLo
                 && !done.value().batches().hasRemaining();
     }
 
-    /** What is not on disks any more may be on its way from the object store: nothing at once is not nothing at all. */
+    /**
+     * Records that are no longer on local disk may still be loading from remote storage, so an empty first response
+     * does not mean that there are none.
+     */
     private Future<Outcome<Found>> fromStore(
             TopicRegistration topic, int partition, long offset, FetchCommand command) {
         return reads.await(command)

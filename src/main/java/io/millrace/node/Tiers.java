@@ -10,16 +10,18 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The object store of one node, put together. Confined to the thread that starts the node. */
+/** Wires the tiered storage of a broker. Confined to the startup thread. */
 final class Tiers {
     private static final Logger log = LoggerFactory.getLogger(Tiers.class);
 
-    /** In the first directory of log.dirs. Kafka has a directory of this name there too, and takes it for no partition. */
+    /**
+     * Located in the first directory of log.dirs. Kafka uses the same name there and does not treat it as a partition.
+     */
     private static final String CACHE = "remote-log-index-cache";
 
     private Tiers() {}
 
-    /** Begins to work with the store that the configuration names; empty where it names none. */
+    /** Starts tiered storage, or returns empty if no remote storage is configured. */
     static Optional<Tiering> open(NodeBasis node, NodeMetadata metadata, PartitionDirectory directory)
             throws IOException {
         ControllerVerticle cluster = metadata.controller();

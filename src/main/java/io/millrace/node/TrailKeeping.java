@@ -19,7 +19,7 @@ import io.millrace.service.audit.TopicDelivery;
 import io.millrace.service.metadata.InternalTopicService;
 import java.util.Optional;
 
-/** What writes the audit trail of one node, put together. Confined to the start of the node. */
+/** Wires the audit log of a broker. Used only during broker startup. */
 final class TrailKeeping {
     private static final AuditedApi START = ofNode(Activity.NODE_STARTED, "start");
     private static final AuditedApi STOP = ofNode(Activity.NODE_STOPPED, "stop");
@@ -36,9 +36,9 @@ final class TrailKeeping {
         return new AuditedApi(AuditKind.ADMIN, activity, name, Operation.ALL, ResourceKind.CLUSTER, "node");
     }
 
-    /** Has events written from now on; the last one is that the node stops. */
+    /** Starts writing audit events. The last event records the broker's shutdown. */
     void start(RoutedAppends appends, InternalTopicService topics) {
-        appends.serve().await(); // Other nodes may keep their trail in the topic although this one does not.
+        appends.serve().await(); // Other brokers may write their audit log to the topic even if this one does not.
         if (!trail.isOn()) {
             return;
         }

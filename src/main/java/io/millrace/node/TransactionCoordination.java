@@ -26,12 +26,12 @@ import io.millrace.service.transaction.TransactionVerification;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 
-/** What coordinates transactions on one node and reaches their partitions, put together. Confined to the start of the node. */
+/** Wires the transaction coordinator of a broker and its access to partitions. Used only during broker startup. */
 final class TransactionCoordination {
-    /** How long an append to the internal topic, or a marker, may wait for the in-sync replicas. */
+    /** How long an append to the internal topic, or a marker, may wait for the ISR. */
     private static final int COMMIT_TIMEOUT_MS = 5_000;
 
-    /** How long a request may wait for the outcome of the transaction before to be written. */
+    /** How long a request may wait for the outcome of the previous transaction to be written. */
     private static final long PATIENCE_MS = 500;
 
     private final TransactionConfig config;
@@ -68,15 +68,15 @@ final class TransactionCoordination {
         this.service = new HostedTransactionService(hosting.directory(), cluster, producerIds);
     }
 
-    /** To be told of images behind the hosting of partitions. */
+    /** Returns the image listener, to be registered after partition hosting. */
     ImageListener listener() {
         return hosting;
     }
 
     /**
-     * Answers other nodes from now on, and coordinates what the images say.
+     * Starts serving other brokers and coordinating the shards that the metadata assigns to this broker.
      *
-     * @param markers writes markers to everything that this node leads
+     * @param markers writes markers to all partitions that this broker leads
      */
     Future<Void> start(TransactionMarkers markers) {
         return RoutedTransactionMarkers.serve(peers, markers)
@@ -92,12 +92,12 @@ final class TransactionCoordination {
         return service;
     }
 
-    /** Asked before something is appended in a transaction. */
+    /** Returns the verification that runs before a transactional append. */
     TransactionVerification verification() {
         return verification;
     }
 
-    /** Writes markers to the logs of the partitions that this node leads, and tells nobody else. */
+    /** Returns a writer that appends markers to the logs that this broker leads, without notifying other components. */
     TransactionMarkers logMarkers() {
         return logMarkers;
     }

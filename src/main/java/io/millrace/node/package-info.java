@@ -1,6 +1,6 @@
 /**
- * One node, put together: the order in which its parts start, and who is handed what. The only package that knows all
- * the others; nobody but the entry point knows it.
+ * The composition root of a broker: startup order and dependency wiring. It is the only package that depends on all
+ * others, and only the entry point depends on it.
  */
 @NullMarked
 package io.millrace.node;

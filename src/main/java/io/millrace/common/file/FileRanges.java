@@ -6,14 +6,14 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 
-/** Reads from files for those who keep none open. Stateless; blocks. */
+/** Reads byte ranges for callers that do not keep the file open. Stateless; blocking. */
 public final class FileRanges {
     private FileRanges() {}
 
     /**
-     * Fills what remains of a buffer from a position on.
+     * Fills the remaining space of a buffer, starting at a file position.
      *
-     * @throws EOFException the file ends before that
+     * @throws EOFException if the file ends before the buffer is full
      */
     public static void read(Path file, long position, ByteBuffer into) throws IOException {
         try (FileChannel channel = FileChannel.open(file)) {

@@ -12,38 +12,39 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * Replaces small files as a whole, so that a reader finds the old or the new content, never a mixture, also when the power goes: the
- * content is on the disk before the name is, and the name when this returns. Who wants less says why.
+ * Replaces small files atomically: a reader sees the old or the new content, never a mixture, even after a power
+ * failure. The content is fsynced before the rename, and the rename is fsynced before the call returns. A caller that
+ * chooses weaker durability should document why.
  */
 public final class FileReplacement {
     private static final String ASIDE_SUFFIX = ".tmp";
     private static final Set<StandardOpenOption> OPTIONS =
             Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
 
-    /** How much of the replacement is on the disk when it returns. */
+    /** What has been fsynced when a replacement returns. */
     public enum Durability {
         /**
-         * Nothing for certain, and after a power cut there may be neither the old nor the new content: for what is known from elsewhere
-         * too, or waited for with {@link #force} before anything relies on it.
+         * Nothing. A power failure may lose both the old and the new content. Use it for data that can be recovered
+         * from elsewhere, or call {@link #force} before relying on the file.
          */
         LATER,
-        /** The new content; the rename may still be lost, with the old content in place. */
+        /** The new content only. A power failure may undo the rename and leave the old content. */
         CONTENT,
-        /** Content and rename. */
+        /** The content and the rename. */
         FULL
     }
 
     private FileReplacement() {}
 
     /**
-     * Puts {@code content} in the place of what a file holds, if it is there.
+     * Writes {@code content} to a file, replacing any existing content.
      *
-     * @param attributes that the file has from its first byte on, such as who may read it
+     * @param attributes attributes set when the file is created, such as its permissions
      */
     public static void write(Path file, ByteBuffer content, Durability durability, FileAttribute<?>... attributes)
             throws IOException {
         Path aside = file.resolveSibling(file.getFileName() + ASIDE_SUFFIX);
-        Files.deleteIfExists(aside); // Of a write that was cut short, perhaps with other attributes.
+        Files.deleteIfExists(aside); // Left by an interrupted write, possibly with different attributes.
         try (FileChannel channel = FileChannel.open(aside, OPTIONS, attributes)) {
             while (content.hasRemaining()) {
                 channel.write(content);
@@ -52,7 +53,7 @@ public final class FileReplacement {
                 channel.force(true);
             }
         } catch (IOException failed) {
-            Files.deleteIfExists(aside); // A full disk has no room for halves.
+            Files.deleteIfExists(aside); // Do not leave a partial file on a full disk.
             throw failed;
         }
         if (durability == Durability.FULL) {
@@ -62,18 +63,18 @@ public final class FileReplacement {
         }
     }
 
-    /** Gives a file or a directory, whose content is on the disk, its place there, instead of a file that has it. */
+    /** Durably renames a file or directory whose content is already fsynced, replacing any file at the target. */
     public static void move(Path from, Path to) throws IOException {
         Files.move(from, to, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         force(directoryOf(to));
     }
 
-    /** The directory that has a file's name. */
+    /** Returns the parent directory of a file. */
     public static Path directoryOf(Path file) {
         return Objects.requireNonNull(file.toAbsolutePath().getParent(), file::toString);
     }
 
-    /** Waits until a file's content, or a directory's entries, are on the disk. */
+    /** Fsyncs a file's content or a directory's entries. */
     public static void force(Path fileOrDirectory) throws IOException {
         try (FileChannel channel = FileChannel.open(fileOrDirectory, StandardOpenOption.READ)) {
             channel.force(true);

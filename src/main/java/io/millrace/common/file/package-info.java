@@ -1,6 +1,4 @@
-/**
- * Files that have to be whole whenever the power goes, and ranges of files. Depends on nothing.
- */
+/** Crash-safe atomic file replacement, and reads of file ranges. Depends on nothing. */
 @NullMarked
 package io.millrace.common.file;
 

@@ -11,7 +11,10 @@ import java.util.concurrent.atomic.AtomicLong;
  * Threads that are admitted at the same time can exceed the limit by one request each.
  */
 public final class HeapAccount {
-    /** This fraction of the limit is available whatever other accounts hold, so that one crowd cannot lock out other clients. */
+    /**
+     * This fraction of the limit is available regardless of other accounts, so that one workload cannot lock out other
+     * clients.
+     */
     private static final int RESERVED_DIVISOR = 8;
 
     private final HeapBudget budget;

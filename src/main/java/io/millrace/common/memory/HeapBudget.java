@@ -7,7 +7,7 @@ import java.util.Map;
 
 /** The {@link HeapAccount}s of one broker, and the limit on their sum. Thread-safe. */
 public final class HeapBudget {
-    /** The rest is for the broker's own structures, requests in flight and the garbage collector. */
+    /** The rest is for the broker's own structures, in-flight requests and the garbage collector. */
     public static final int TOTAL_PERCENT = 55;
 
     private final long maxHeapBytes;
@@ -64,7 +64,7 @@ public final class HeapBudget {
         return sum;
     }
 
-    /** Set from the heap in use after garbage collection. It stops growth even where the estimates are too low. */
+    /** Set based on heap usage after garbage collection. It stops growth even if the estimates are too low. */
     public void setHeapLow(boolean heapLow) {
         this.heapLow = heapLow;
     }

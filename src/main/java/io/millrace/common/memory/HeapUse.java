@@ -3,8 +3,8 @@ package io.millrace.common.memory;
 import java.util.Locale;
 
 /**
- * The kinds of state that clients can create on the heap, each with its default limit. The limits add up to more than the heap,
- * because no installation has the most of everything: {@link HeapBudget} also limits their sum.
+ * The kinds of state that clients can create on the heap, each with its default limit. The limits add up to more than
+ * the heap, because no deployment reaches all of them at once. {@link HeapBudget} also limits their sum.
  */
 public enum HeapUse {
     PARTITIONS("topics and partitions", 50),

@@ -1,4 +1,4 @@
-/** Accounts for the heap that clients make a broker hold, and limits it. Pure. May use common. */
+/** Tracks and limits the heap that a broker holds on behalf of clients. Pure. May use common. */
 @NullMarked
 package io.millrace.common.memory;
 

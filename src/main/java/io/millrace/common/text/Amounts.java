@@ -2,7 +2,7 @@ package io.millrace.common.text;
 
 import java.util.Locale;
 
-/** Numbers in sentences for people: {@code 1,234}, {@code 2 days 3 h}. Stateless. */
+/** Formats numbers for human-readable messages: {@code 1,234}, {@code 2 days 3 h}. Stateless. */
 public final class Amounts {
     private static final long[] SIZES_MS = {86_400_000, 3_600_000, 60_000, 1_000};
     private static final String[] UNITS = {"day", "h", "min", "s"};
@@ -19,7 +19,7 @@ public final class Amounts {
         return count(count) + " " + noun + (count == 1 ? "" : "s");
     }
 
-    /** For nouns that want more than an s: {@code 2 copies}. */
+    /** Formats a count of a noun with an irregular plural: {@code 2 copies}. */
     public static String count(long count, String one, String many) {
         return count(count) + " " + (count == 1 ? one : many);
     }
@@ -35,7 +35,7 @@ public final class Amounts {
         return String.format(Locale.ROOT, unit > 0 && value < 10 ? "%.1f %s" : "%,.0f %s", value, BYTE_UNITS[unit]);
     }
 
-    /** The largest unit, and the next one while there are fewer than ten of it. */
+    /** Formats a duration in its largest unit, adding the next smaller unit if the leading value is less than ten. */
     public static String duration(long ms) {
         for (int unit = 0; unit < UNITS.length; unit++) {
             long whole = ms / SIZES_MS[unit];

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Topics that Kafka Streams makes for one of its applications: copies of its states, and what is on its way between its parts. They are
- * named after the application, whose name is that of its group.
+ * Recognizes the internal topics of a Kafka Streams application: changelog and repartition topics. Their names start
+ * with the application ID, which is also the group ID.
  */
 public final class ApplicationTopics {
     private static final Pattern OWN =
@@ -19,7 +19,10 @@ public final class ApplicationTopics {
 
     private ApplicationTopics() {}
 
-    /** Whether a topic is named like an application's own. {@code shop-eu-counts-changelog} is, both for {@code shop} and {@code shop-eu}. */
+    /**
+     * Returns whether a topic is named like an internal topic of the application. {@code shop-eu-counts-changelog}
+     * matches both {@code shop} and {@code shop-eu}.
+     */
     public static boolean isOf(String application, String topic) {
         if (!topic.startsWith(application + "-")) {
             return false;
@@ -28,7 +31,7 @@ public final class ApplicationTopics {
         return OWN.matcher(rest).matches() && !OF_LONGER_ID.matcher(rest).matches();
     }
 
-    /** Those of an application, in order. */
+    /** Returns the internal topics of an application, sorted. */
     public static List<String> of(String application, Collection<String> topics) {
         return topics.stream()
                 .filter(topic -> isOf(application, topic))

@@ -2,11 +2,14 @@ package io.millrace.common.text;
 
 import java.util.Optional;
 
-/** White space as people hand it in without seeing it: pages and documents put other kinds of it into what is copied. Stateless. */
+/**
+ * Handles invisible whitespace in user input, including the Unicode variants that come with text pasted from web pages
+ * and documents. Stateless.
+ */
 public final class Blanks {
     private Blanks() {}
 
-    /** The text without blanks at its ends, also those that keep words together, have no width, or are a byte-order mark. */
+    /** Strips leading and trailing whitespace, including no-break spaces, zero-width spaces and byte order marks. */
     public static String strip(String text) {
         int start = 0;
         int end = text.length();
@@ -19,7 +22,10 @@ public final class Blanks {
         return text.substring(start, end);
     }
 
-    /** Why something new should not get this name, as a sentence; empty when it may. A blank at an end is not seen again in any list. */
+    /**
+     * Validates the name of a new resource and returns an error message, or empty if it is valid. Leading or trailing
+     * whitespace would be invisible in listings.
+     */
     public static Optional<String> complaint(String name) {
         return strip(name).equals(name)
                 ? Optional.empty()

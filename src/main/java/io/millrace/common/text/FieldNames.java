@@ -6,7 +6,10 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Fields of records as a setting lists them, in the words of filters: {@code value.card, value["first name"], headers.token, key}. Stateless. */
+/**
+ * Parses a config value that lists record fields in filter syntax: {@code value.card, value["first name"],
+ * headers.token, key}. Stateless.
+ */
 public final class FieldNames {
     private static final Pattern FIELD = Pattern.compile(
             "\\s*(key|value|headers)((?:\\.[A-Za-z_][A-Za-z0-9_]*|\\[\"(?:[^\"\\\\]|\\\\.)+\"])*)\\s*(?:,|$)");
@@ -14,7 +17,10 @@ public final class FieldNames {
 
     private FieldNames() {}
 
-    /** Each field as the names from {@code key}, {@code value} or {@code headers} down; empty where the text is no such list. */
+    /**
+     * Returns each field as a path that starts with {@code key}, {@code value} or {@code headers}, or empty if the text
+     * is malformed.
+     */
     public static Optional<List<List<String>>> read(String text) {
         List<List<String>> fields = new ArrayList<>();
         Matcher field = FIELD.matcher(text);

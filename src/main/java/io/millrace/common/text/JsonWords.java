@@ -2,9 +2,9 @@ package io.millrace.common.text;
 
 import java.util.regex.Pattern;
 
-/** What the library for JSON says of a text that is none, for those who wrote the text and not the program. Stateless. */
+/** Rewrites the JSON parser's error messages for the author of the JSON rather than for a developer. Stateless. */
 public final class JsonWords {
-    /** What the parser says of its own settings and sources, which nobody can change who sends a text. */
+    /** References to the parser's own features and input source, which the sender cannot change. */
     private static final Pattern ASIDES = Pattern.compile("(?s)"
             + "\\s*\\((start marker at|for \\w+ starting at|not recognized as one since) .*"
             + "|: enable `[^`]*` to allow"
@@ -17,7 +17,7 @@ public final class JsonWords {
 
     private JsonWords() {}
 
-    /** A clause without a full stop. */
+    /** Returns the simplified message as a clause without a trailing period. */
     public static String plain(String message) {
         String seen = CONTROL.matcher(message)
                 .replaceFirst(

@@ -10,18 +10,18 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Paths in a properties file that are written with single backslashes, as Windows shows them: Java takes each of these for the beginning of an
- * escape, and {@code C:\data} for {@code C:data}. Stateless.
+ * Detects Windows paths with unescaped backslashes in a properties file. Java treats each backslash as the start of an
+ * escape, so {@code C:\data} is read as {@code C:data}. Stateless.
  */
 public final class LostBackslashes {
     private static final Pattern PATH_KEY = Pattern.compile("(.*\\.)?(dirs?|location|file)");
-    /** Not doubled, and in front of what has no need of one. */
+    /** A single backslash before a character that needs no escaping. */
     private static final Pattern SINGLE =
             Pattern.compile("(?<!\\\\)(\\\\\\\\)*\\\\(?!u[0-9a-fA-F]{4})[\\p{L}\\p{N}_.-]");
 
     private LostBackslashes() {}
 
-    /** What is read in place of these paths, and how to write them, as a sentence; empty when there are none. */
+    /** Returns a message that shows how such paths are read and how to write them, or empty if the file has none. */
     public static Optional<String> remark(Path file) throws IOException {
         Map<String, String> read = PropertiesFile.read(file);
         Map<String, String> changed = new TreeMap<>();

@@ -3,11 +3,11 @@ package io.millrace.common.text;
 import java.util.Collection;
 import java.util.Optional;
 
-/** Finds what somebody meant by a name that does not exist. Stateless. */
+/** Suggests the intended name for a misspelled one. Stateless. */
 public final class NearNames {
     private NearNames() {}
 
-    /** The end of a sentence about a name that does not exist: which one of those that do it is likely to be; empty when none is. */
+    /** Returns a suggestion to append to an unknown-name error, or an empty string if no known name is close. */
     public static String hint(String name, Collection<String> known) {
         return known.stream()
                 .filter(other -> Blanks.strip(other).equalsIgnoreCase(Blanks.strip(name)))
@@ -17,7 +17,7 @@ public final class NearNames {
                 .orElse("");
     }
 
-    /** The nearest name by edit distance; empty when each needs more edits than {@code most}. */
+    /** Returns the nearest name by edit distance, or empty if none is within {@code most} edits. */
     public static Optional<String> nearest(String name, Collection<String> known, int most) {
         int best = most + 1;
         Optional<String> found = Optional.empty();

@@ -1,8 +1,8 @@
 package io.millrace.common.text;
 
 /**
- * Text that anybody may have written, fit for one line of a log or a terminal: what would end the line, move the cursor, steer the
- * terminal or turn the direction of reading stands there as Java and JSON write it, {@code \n} or {@code \u001b}. Stateless.
+ * Escapes untrusted text for a single line of a log or terminal. Line breaks, cursor movements, terminal control codes
+ * and bidirectional marks are written as Java and JSON escapes, such as {@code \n} or {@code \u001b}. Stateless.
  */
 public final class OneLine {
     private OneLine() {}
@@ -37,7 +37,7 @@ public final class OneLine {
         }
     }
 
-    /** Control characters of both kinds, separators of lines, and marks that turn the direction of what follows. */
+    /** Matches C0 and C1 control characters, line separators and bidirectional marks. */
     private static boolean steers(char letter) {
         return letter < ' '
                 || (letter >= 0x7f && letter <= 0x9f)

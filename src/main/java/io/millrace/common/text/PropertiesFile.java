@@ -15,26 +15,27 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /**
- * A file of {@code key=value} lines as editors save it: in UTF-8 or UTF-16, with or without a byte-order mark. Stateless.
+ * Reads a file of {@code key=value} lines in UTF-8 or UTF-16, with or without a byte order mark. Stateless.
  *
- * <p>Older files may have comments in a code page, which nobody reads; a value in one is refused, because it could be any.
+ * <p>Comments in a legacy code page are ignored. A value in a legacy code page is rejected, because the code page is
+ * unknown.
  */
 public final class PropertiesFile {
-    /** All but those at the end of a line, which goes on with the next one. */
+    /** Any backslash except a line continuation. */
     private static final Pattern BACKSLASH = Pattern.compile("\\\\(?!\\R)");
 
     private PropertiesFile() {}
 
     /**
-     * Keys without blanks at their ends, and their values as they are, for a blank may belong to a password.
+     * Reads the entries. Keys are trimmed; values are not, because whitespace may be part of a password.
      *
-     * @throws UnreadableTextException when a value cannot be read as text
+     * @throws UnreadableTextException if a value cannot be decoded
      */
     public static Map<String, String> read(Path file) throws IOException {
         return parse(Files.readAllBytes(file));
     }
 
-    /** The same with all backslashes that stand in the values, whatever they mean. */
+    /** Like {@link #read}, but keeps backslashes in values instead of interpreting them as escapes. */
     static Map<String, String> readVerbatim(Path file) throws IOException {
         return parse(Files.readAllBytes(file), text -> BACKSLASH.matcher(text).replaceAll("$0$0"));
     }

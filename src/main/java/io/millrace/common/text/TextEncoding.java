@@ -5,23 +5,24 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /**
- * What the first bytes of a text say of its encoding. Immutable.
+ * The encoding of a text, as detected from its first bytes. Immutable.
  *
- * @param markBytes length of the byte-order mark, which is no part of the text
- * @param sure false where there is no mark, and zeros between the characters tell UTF-16: bytes that are no text may have them too
+ * @param markBytes the length of the byte order mark, which is not part of the text
+ * @param sure false if there is no byte order mark and UTF-16 was inferred from zero bytes, which binary data may also
+ *     contain
  */
 public record TextEncoding(Charset charset, int markBytes, boolean sure) {
     private static final Charset UTF_32BE = Charset.forName("UTF-32BE");
     private static final Charset UTF_32LE = Charset.forName("UTF-32LE");
 
-    /** Text without a mark. */
+    /** UTF-8 without a byte order mark. */
     static final TextEncoding PLAIN = new TextEncoding(StandardCharsets.UTF_8, 0, true);
 
     /**
-     * Looks at the first bytes.
+     * Detects the encoding from the first bytes.
      *
-     * @param ended whether there are no more than these
-     * @return empty while more bytes are needed to tell
+     * @param ended whether the input ends after these bytes
+     * @return empty if more bytes are needed
      */
     public static Optional<TextEncoding> detect(byte[] bytes, int length, boolean ended) {
         int first = at(bytes, length, 0);
@@ -54,7 +55,7 @@ public record TextEncoding(Charset charset, int markBytes, boolean sure) {
         return Optional.of(new TextEncoding(charset, markBytes, true));
     }
 
-    /** A byte without its sign; -1 where there is none. */
+    /** Returns an unsigned byte, or -1 past the end. */
     private static int at(byte[] bytes, int length, int index) {
         return index < length ? bytes[index] & 0xFF : -1;
     }

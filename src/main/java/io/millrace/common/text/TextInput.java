@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.Arrays;
 
-/** A text of some encoding as a stream in UTF-8. Confined to its user. */
+/** An input stream that transcodes text to UTF-8. Not thread-safe. */
 public final class TextInput extends InputStream {
     private static final int PIECE_BYTES = 64 << 10;
     private static final byte[] NOTHING = {};
@@ -39,7 +39,7 @@ public final class TextInput extends InputStream {
         return count;
     }
 
-    /** Waits until there is a byte to give; false at the end. */
+    /** Blocks until a byte is available. Returns false at the end of the stream. */
     private boolean fill() throws IOException {
         while (position == ready.length && !ended) {
             byte[] piece = new byte[PIECE_BYTES];

@@ -12,8 +12,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns text that comes in pieces into UTF-8, from the encoding that its byte-order mark tells, or else from the one that it was said
- * to have. Text in UTF-8 loses its mark and is passed on otherwise byte for byte, be it valid or not. Confined to its user.
+ * Transcodes chunks of text to UTF-8. The source encoding comes from the byte order mark, or else from the declared
+ * charset. UTF-8 input has its byte order mark removed and is otherwise passed through without validation. Not
+ * thread-safe.
  */
 public final class TextStream {
     private static final byte[] NOTHING = {};
@@ -32,31 +33,34 @@ public final class TextStream {
         this.textForSure = textForSure;
     }
 
-    /** Text, such as JSON, in which no character is zero: UTF-16 is known without a mark too. */
+    /**
+     * Creates a transcoder for text without NUL characters, such as JSON. UTF-16 is detected even without a byte order
+     * mark.
+     */
     public static TextStream ofText(Optional<Charset> declared) {
         return new TextStream(declared, true);
     }
 
-    /** Whether a text that begins so is in UTF-8 without a mark: then there is nothing to do. */
+    /** Returns whether input with this prefix is UTF-8 without a byte order mark, and so needs no transcoding. */
     public static boolean isPlain(byte[] head, Optional<Charset> declared) {
         return declared.map(TextStream::isUtf8).orElse(true)
                 && TextEncoding.detect(head, head.length, true).equals(Optional.of(TextEncoding.PLAIN));
     }
 
-    /** Every text in ASCII is one in UTF-8, and who says ASCII often means that. */
+    /** ASCII is a subset of UTF-8, and senders that declare ASCII often mean UTF-8. */
     private static boolean isUtf8(Charset charset) {
         return charset.equals(StandardCharsets.UTF_8) || charset.equals(StandardCharsets.US_ASCII);
     }
 
-    /** Bytes that may be no text. */
+    /** Creates a transcoder for input that may be binary. */
     public static TextStream ofBytes(Optional<Charset> declared) {
         return new TextStream(declared, false);
     }
 
     /**
-     * The text of the next piece, as far as it can be told.
+     * Transcodes as much of the next chunk as can be decoded so far.
      *
-     * @throws UnreadableTextException when it is not in its encoding
+     * @throws UnreadableTextException if the input is not valid in its encoding
      */
     public byte[] next(byte[] piece) throws UnreadableTextException {
         if (begun && decoder == null) {
@@ -65,7 +69,7 @@ public final class TextStream {
         return go(joined(piece), false);
     }
 
-    /** What is left at the end. */
+    /** Returns the remaining output at the end of the input. */
     public byte[] end() throws UnreadableTextException {
         return go(joined(NOTHING), true);
     }

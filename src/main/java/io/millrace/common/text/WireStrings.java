@@ -13,9 +13,9 @@ public final class WireStrings {
     private WireStrings() {}
 
     /**
-     * An error message if a text is too long; else empty.
+     * Returns an error message if the text is too long, otherwise empty.
      *
-     * @param subject names the text at the start of the message
+     * @param subject the name of the text, used at the start of the message
      */
     public static Optional<String> tooLong(String subject, String text) {
         int bytes = text.length() <= MAX_BYTES / MAX_BYTES_PER_CHAR ? 0 : text.getBytes(UTF_8).length;

@@ -1,6 +1,6 @@
 /**
- * Reads text as people and programs save it: byte-order marks, UTF-16, line ends, blanks that nobody sees. Writes numbers into
- * sentences, and finds the name that somebody meant. Depends on nothing.
+ * Text handling: byte order marks, UTF-16, line endings and invisible whitespace in input, number formatting for
+ * messages, and suggestions for misspelled names. Depends on nothing.
  */
 @NullMarked
 package io.millrace.common.text;

@@ -17,16 +17,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds the address on which this node talks to the others: the one that {@code cluster.listen} names, or the one of
- * {@code cluster} that is of this machine and free. Confined to the thread that starts the node.
+ * Selects this broker's address for inter-broker traffic: {@code cluster.listen} if set, otherwise an entry of {@code
+ * cluster} that is local and not in use. Confined to the startup thread.
  *
- * <p>Where several are, nodes that start at the same moment must not choose the same one: node n looks at the nth first.
+ * <p>If several entries qualify, brokers that start simultaneously must not choose the same one, so broker n tries the
+ * nth entry first.
  */
 public final class AddressSearch {
     private static final Logger log = LoggerFactory.getLogger(AddressSearch.class);
     private static final int DEFAULT_PORT = 5701;
 
-    /** How long a name may take to become known: that of a container often is a few seconds after its start. */
+    /**
+     * How long to wait for a host name to resolve. A container's name often resolves only a few seconds after it
+     * starts.
+     */
     private static final long NAME_PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
@@ -38,25 +42,25 @@ public final class AddressSearch {
         this(clock, SeedAddress::machines);
     }
 
-    /** @param machines tells the machines of a name, none as long as nobody knows it */
+    /** @param machines resolves a host name; returns an empty list while the name is unknown */
     public AddressSearch(Clock clock, Function<SeedAddress, List<InetAddress>> machines) {
         this.clock = clock;
         this.machines = machines;
     }
 
     /**
-     * What is known of one address.
+     * The result of checking one candidate address.
      *
-     * @param own it as this node's; empty when it cannot be that
-     * @param why not
-     * @param open whether that may change as names become known
+     * @param own the candidate as this broker's address; empty if it cannot be used
+     * @param why the reason why it cannot be used
+     * @param open whether the result may change as more names resolve
      */
     private record Look(SeedAddress seed, Optional<ClusterAddress> own, String why, boolean open) {}
 
     /**
-     * Looks for the address that the other nodes reach.
+     * Finds the address at which other brokers reach this one.
      *
-     * @throws IOException with a sentence for a person: none can be used
+     * @throws IOException with a user-facing message, if no address is usable
      */
     public ClusterAddress find(BrokerConfig config) throws IOException {
         ClusterConfig cluster = config.cluster();
@@ -131,7 +135,7 @@ public final class AddressSearch {
                 .orElseGet(() -> new Look(seed, Optional.empty(), "port in use", false));
     }
 
-    /** A name that stands for other machines too, or for any machine itself, is none to be told to clients. */
+    /** A name that also resolves to other hosts, or to loopback, must not be advertised to clients. */
     private static ClusterAddress address(String name, InetAddress machine, int port) {
         return name.isEmpty() || machine.isLoopbackAddress() || ThisMachine.isAny(name)
                 ? ClusterAddress.of(machine, port)
@@ -139,9 +143,9 @@ public final class AddressSearch {
     }
 
     /**
-     * Loopback's address is taken where somebody wrote it. But many systems know their own name as an address of loopback, where no
-     * other machine reaches them. Then, and where every interface is named, it is the address from which this machine reaches the
-     * others; none as long as nobody knows where they are.
+     * A loopback address is used if it was configured explicitly. However, many hosts resolve their own name to
+     * loopback, which other hosts cannot reach. In that case, and for the wildcard address, this returns the local
+     * address that routes to the other brokers, or nothing while their names do not resolve.
      */
     private List<InetAddress> reachable(List<InetAddress> here, List<SeedAddress> seeds, boolean patient)
             throws IOException {

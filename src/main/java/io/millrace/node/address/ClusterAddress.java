@@ -3,10 +3,10 @@ package io.millrace.node.address;
 import java.net.InetAddress;
 
 /**
- * Where a node takes the traffic of the other nodes. Immutable.
+ * The address on which a broker accepts inter-broker traffic. Immutable.
  *
- * @param name under which this machine alone is known, for clients; its address where it has none
- * @param host address of this machine, in numbers
+ * @param name a host name that identifies only this host, for clients; the IP address if there is none
+ * @param host the IP address of this host
  */
 public record ClusterAddress(String name, String host, int port) {
     public static ClusterAddress of(String name, InetAddress machine, int port) {

@@ -5,13 +5,13 @@ import io.millrace.config.BrokerConfig;
 import io.millrace.config.Listener;
 import java.util.List;
 
-/** Where clients are told to reach this node. */
+/** Computes the endpoints that this broker advertises to clients. */
 public final class Endpoints {
     private Endpoints() {}
 
     /**
-     * The advertised address of each listener; without a host, so that clients are told the one they came by, for listeners
-     * that take connections on every interface or on a port of the system's choice.
+     * Returns the advertised endpoints of a standalone broker. A listener on the wildcard address or an ephemeral port
+     * gets no host, so each client is given the address that it connected to.
      */
     public static List<Endpoint> alone(BrokerConfig config) {
         return amongOthers(config, "").stream()
@@ -20,9 +20,10 @@ public final class Endpoints {
     }
 
     /**
-     * The advertised address of each listener, always with a host: clients are told of this node by others as well.
+     * Returns the advertised endpoints of a clustered broker. They always have a host, because other brokers advertise
+     * them too.
      *
-     * @param ownHost for listeners that take connections on every interface
+     * @param ownHost the host for listeners on the wildcard address
      */
     public static List<Endpoint> amongOthers(BrokerConfig config, String ownHost) {
         return config.listeners().stream()

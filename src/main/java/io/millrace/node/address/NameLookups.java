@@ -3,8 +3,8 @@ package io.millrace.node.address;
 import java.security.Security;
 
 /**
- * How long this process goes by what it was told of a name. The JDK's 30 s are long where a node that starts again has another
- * address each time, and its 10 s are for names that are not known yet. Stateless.
+ * Shortens the JVM's DNS cache TTLs. The default of 30 s is too long if a broker gets a new address at each restart,
+ * and the negative TTL of 10 s is too long for names that are about to appear. Stateless.
  */
 public final class NameLookups {
     private static final String KNOWN = "networkaddress.cache.ttl";
@@ -17,7 +17,7 @@ public final class NameLookups {
 
     private NameLookups() {}
 
-    /** Has no effect once a name was looked up, nor where the operator has set something. */
+    /** Has no effect after the first DNS lookup, or if the operator has configured the TTLs. */
     public static void repeatSoon() {
         if (Security.getProperty(KNOWN) == null && System.getProperty(KNOWN_BY_OPTION) == null) {
             Security.setProperty(KNOWN, KNOWN_SECONDS);

@@ -11,14 +11,14 @@ import java.net.SocketException;
 import java.net.UnknownHostException;
 import java.util.Optional;
 
-/** The addresses of the machine on which this process runs. Stateless. */
+/** The IP addresses of the local host. Stateless. */
 public final class ThisMachine {
-    /** Any will do: nothing is sent to it. */
+    /** Any port works, because nothing is sent to it. */
     private static final int SOME_PORT = 9;
 
     private ThisMachine() {}
 
-    /** That of its own name, or any other that is not loopback's; loopback's where it has none. */
+    /** Returns the address of the local host name or any other non-loopback address, falling back to loopback. */
     public static InetAddress address() throws IOException {
         InetAddress loopback = InetAddress.getLoopbackAddress();
         try {
@@ -49,12 +49,12 @@ public final class ThisMachine {
         }
     }
 
-    /** Whether somebody wrote "every interface". */
+    /** Returns whether the host is the wildcard address. */
     public static boolean isAny(String host) {
         return host.equals("0.0.0.0") || host.equals("::");
     }
 
-    /** Whether somebody wrote an address of loopback, in numbers. */
+    /** Returns whether the host is a loopback IP literal. */
     static boolean isLoopback(String host) {
         return host.startsWith("127.") || host.equals("::1");
     }
@@ -69,7 +69,7 @@ public final class ThisMachine {
         }
     }
 
-    /** The address from which this machine would talk to another; empty where there is no way. */
+    /** Returns the local source address for reaching another host, or empty if there is no route. */
     static Optional<InetAddress> towards(InetAddress other) {
         try (DatagramSocket socket = new DatagramSocket()) {
             socket.connect(new InetSocketAddress(other, SOME_PORT));

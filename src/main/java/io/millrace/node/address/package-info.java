@@ -1,6 +1,6 @@
 /**
- * Where a node is reached: its own address among those of the machine, what clients are told, how long a name is believed.
- * May use cluster, cluster.hazelcast, common and config.
+ * Broker addressing: selection of the local cluster address, advertised endpoints and DNS caching. May use cluster,
+ * cluster.hazelcast, common and config.
  */
 @NullMarked
 package io.millrace.node.address;

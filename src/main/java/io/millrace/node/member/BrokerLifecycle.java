@@ -15,9 +15,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The way of a node into the work of its cluster, and out again: it says when it is ready, waits until the controller made it
- * active, and before it stops lets its leaders move. The waiting is on the thread that starts or stops the node; images come
- * on the controller's context.
+ * Manages a broker's activation and controlled shutdown. The broker reports that it is ready and waits for the
+ * controller to activate it. Before it stops, it hands off its leaderships. The waits block the thread that starts or
+ * stops the broker; images arrive on the controller's context.
  */
 public final class BrokerLifecycle implements ImageListener {
     private static final Logger log = LoggerFactory.getLogger(BrokerLifecycle.class);
@@ -42,7 +42,10 @@ public final class BrokerLifecycle implements ImageListener {
         return Future.succeededFuture();
     }
 
-    /** Returns when this node may lead, or when the controller has not made it so for a while, which the log says. */
+    /**
+     * Blocks until this broker may lead partitions, or logs a message and returns if the controller does not activate
+     * it in time.
+     */
     public void enter(Vertx vertx, MetadataCommands metadata) {
         sayReady(vertx, metadata);
         try {
@@ -56,7 +59,7 @@ public final class BrokerLifecycle implements ImageListener {
         }
     }
 
-    /** Says so until it is part of the metadata: a node that nobody knows to be ready would lead nothing for good. */
+    /** Retries until readiness is recorded in the metadata. Otherwise the broker would never lead a partition. */
     private void sayReady(Vertx vertx, MetadataCommands metadata) {
         metadata.submit(state -> BrokerDecisions.ready(state, registration.nodeId(), registration.incarnation()))
                 .onComplete(said -> {
@@ -68,8 +71,8 @@ public final class BrokerLifecycle implements ImageListener {
     }
 
     /**
-     * Returns when other nodes were elected for what this one leads, or when nobody can be reached to do so: at once when the
-     * others have stopped before, as the last node of a cluster finds it.
+     * Blocks until other brokers lead this broker's partitions, or until no election is possible. Returns immediately
+     * on the last running broker of a cluster.
      */
     public void leave(MetadataCommands metadata, MajorityWatch majority) {
         leaving = true;

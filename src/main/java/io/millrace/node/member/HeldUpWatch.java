@@ -7,11 +7,11 @@ import io.millrace.common.Clock;
 import java.util.function.Consumer;
 
 /**
- * Takes this node out of its cluster when a disk that hangs keeps it from acting on the metadata. It would tell clients of old leaders, take
- * none of their changes and, as the controller, elect nobody, for as long as the disk likes. It stays where the others would have no majority
- * without it.
+ * Removes this broker from its cluster when a hung disk prevents it from applying metadata. Otherwise, for as long as
+ * the disk hangs, it would return stale leaders, accept no changes from clients and, as the controller, elect no
+ * leaders. The broker stays if the others would have no majority without it.
  *
- * <p>Confined to the thread that watches the disks.
+ * <p>Confined to the disk monitoring thread.
  */
 public final class HeldUpWatch {
     static final long PATIENCE_MS = 10_000;
@@ -24,7 +24,7 @@ public final class HeldUpWatch {
     private long heldSinceMs;
     private boolean hasLeft;
 
-    /** @param leave ends the membership and has the node start again, for a reason that is a part of a sentence */
+    /** @param leave leaves the cluster and restarts the broker; takes the reason as a sentence fragment */
     public HeldUpWatch(Membership membership, ClusterView cluster, Clock clock, Consumer<String> leave) {
         this.membership = membership;
         this.cluster = cluster;
@@ -32,7 +32,7 @@ public final class HeldUpWatch {
         this.leave = leave;
     }
 
-    /** To be called again and again as long as a disk hangs. */
+    /** Must be called repeatedly while a disk hangs. */
     public void diskHangs() {
         long acted = cluster.image().version();
         ClusterImage newest = cluster.newestImage();

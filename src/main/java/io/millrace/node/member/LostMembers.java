@@ -6,7 +6,10 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntConsumer;
 
-/** Tells of nodes that are gone; a process that was replaced by another is gone as well. Confined to the start of the node. */
+/**
+ * Reports brokers that have left the cluster, including processes replaced by a new incarnation. Used only during
+ * broker startup.
+ */
 public final class LostMembers {
     private final Membership membership;
 
@@ -14,7 +17,7 @@ public final class LostMembers {
         this.membership = membership;
     }
 
-    /** Calls {@code listener} with the number of each node that is lost from now on, on any thread. */
+    /** Calls {@code listener}, on any thread, with the ID of each broker that is lost from now on. */
     public void onLost(IntConsumer listener) {
         AtomicReference<Map<Integer, UUID>> known = new AtomicReference<>(membership.members());
         membership.onChange(() -> {

@@ -12,9 +12,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Whether this node is separated from the majority of its cluster's nodes, so that the in-sync sets it knows cannot change and
- * others may have been elected for what it leads. Thread-safe because it publishes one immutable value; whoever looks, on a
- * change of the membership or of the metadata, looks at the present state of both.
+ * Tracks whether this broker is partitioned from the majority of the cluster. While it is, its view of the ISRs cannot
+ * change, and other brokers may have been elected for its partitions. Thread-safe because it publishes one immutable
+ * value, and each check, whether triggered by a membership or a metadata change, reads the current state of both.
  */
 public final class MajorityWatch implements ImageListener, Supplier<Optional<Refusal>> {
     private static final Logger log = LoggerFactory.getLogger(MajorityWatch.class);
@@ -35,23 +35,26 @@ public final class MajorityWatch implements ImageListener, Supplier<Optional<Ref
         membership.onChange(() -> look(cluster.image()));
     }
 
-    /** Why nothing can be committed here now; empty as a rule. */
+    /** Returns the reason why this broker cannot commit now; normally empty. */
     @Override
     public Optional<Refusal> get() {
         Optional<Refusal> seen = refusal;
         return seen.isEmpty() && standstill.isRecent() ? Optional.of(STOOD_STILL) : seen;
     }
 
-    /** Whether it sees no majority. */
+    /** Returns whether this broker cannot reach a majority. */
     boolean isSeparated() {
         return refusal.isPresent();
     }
 
-    /** Runs a task, the latest given only, whenever this node is found to be separated, and now if it is. */
+    /**
+     * Sets the task to run whenever this broker is found to be partitioned, replacing any earlier task. Runs it now if
+     * it already is.
+     */
     void whenSeparated(Runnable task) {
         whenSeparated =
-                task; // Before the look at the refusal, as look() does it the other way round: one of the two sees
-        // both.
+                task; // Set the task before reading the error. look() uses the opposite order, so at least one of the
+                      // two sees both.
         if (refusal.isPresent()) {
             task.run();
         }
@@ -63,7 +66,7 @@ public final class MajorityWatch implements ImageListener, Supplier<Optional<Ref
         return Future.succeededFuture();
     }
 
-    /** How many of the registered nodes this one sees, itself included. */
+    /** Returns how many registered brokers are reachable, including this one. */
     static long seen(Membership membership, ClusterImage image) {
         return membership.members().keySet().stream()
                 .filter(image.brokers()::containsKey)

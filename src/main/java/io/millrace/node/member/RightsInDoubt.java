@@ -23,11 +23,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Whether a majority of the nodes may have deleted users or changed rules that this one has not heard of. It may while this node is cut off or
- * has stood still, and until a commit of its own shows that it has caught up. Nodes that do not run change nothing, so the survivor of a
- * cluster is in no doubt.
+ * Tracks whether this broker's credentials and ACLs may be stale because a majority could have changed them without it.
+ * This is the case while the broker is partitioned or after a long process pause, until a commit of its own proves that
+ * it has caught up. Stopped brokers change nothing, so the last survivor of a cluster is not stale.
  *
- * <p>Thread-safe because what is read is volatile; {@link #look} belongs to one context.
+ * <p>Thread-safe because the published state is volatile; {@link #look} is confined to one context.
  */
 public final class RightsInDoubt implements Supplier<Optional<Refusal>> {
     private static final Logger log = LoggerFactory.getLogger(RightsInDoubt.class);
@@ -35,7 +35,10 @@ public final class RightsInDoubt implements Supplier<Optional<Refusal>> {
     private static final long LOOK_MS = 500;
     private static final long COMMIT_PATIENCE_SECONDS = 5;
 
-    /** A node that stops keeps its port for a moment. A majority that was out of sight for longer may have done anything. */
+    /**
+     * A stopping broker keeps its port open briefly. A majority that was unreachable for longer may have made any
+     * change.
+     */
     static final long FORGIVEN_MS = 3_000;
 
     private static final Optional<Refusal> DOUBT = Optional.of(new Refusal(
@@ -51,19 +54,19 @@ public final class RightsInDoubt implements Supplier<Optional<Refusal>> {
     private final MetadataCommands metadata;
     private final boolean hasRules;
 
-    /** Since the last commit that showed otherwise. */
+    /** Cleared by a commit that proves this broker has caught up. */
     private volatile boolean mayBeBehind;
 
-    /** No majority has run without this node. */
+    /** True if no majority has run without this broker. */
     private volatile boolean isSurvivor;
 
-    /** When the first look began that found a majority which may be running; since the last commit. */
+    /** The start time of the first check since the last commit that found a possibly running majority. */
     private OptionalLong outOfSightSinceMs = OptionalLong.empty();
 
     private boolean wasLongOutOfSight;
     private boolean isAsking;
 
-    /** @param hasRules whether access is controlled by rules */
+    /** @param hasRules whether ACLs are enforced */
     public RightsInDoubt(
             Vertx vertx,
             Clock clock,
@@ -81,12 +84,12 @@ public final class RightsInDoubt implements Supplier<Optional<Refusal>> {
         this.hasRules = hasRules;
     }
 
-    /** Watches until Vert.x closes. */
+    /** Checks periodically until Vert.x is closed. */
     public void watch() {
         vertx.setPeriodic(LOOK_MS, ignored -> look());
     }
 
-    /** Why clients get no records here now, and may bring none; empty as a rule. */
+    /** Returns the reason why produce and fetch requests are rejected now; normally empty. */
     @Override
     public Optional<Refusal> get() {
         boolean doubts = majority.isSeparated()
@@ -99,7 +102,7 @@ public final class RightsInDoubt implements Supplier<Optional<Refusal>> {
         return hasRules || cluster.image().security().hasLogins();
     }
 
-    /** Completes when what this look has asked is answered. */
+    /** Runs one check. The future completes when its requests have completed. */
     Future<?> look() {
         boolean isOut = majority.get().isPresent();
         mayBeBehind |= isOut;
@@ -145,7 +148,7 @@ public final class RightsInDoubt implements Supplier<Optional<Refusal>> {
         isSurvivor = !mayCommit && !wasLongOutOfSight;
     }
 
-    /** Nodes of older versions would not follow the commit. */
+    /** Older brokers do not support this commit. */
     private Future<?> catchUp() {
         boolean confirms = cluster.level() >= ChangeKind.TERM_CHECKS.number();
         return metadata.submit(

@@ -5,16 +5,16 @@ import io.vertx.core.Vertx;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Whether this process has just stood still for so long that the others took it for dead: frozen, or on a machine that was. It finds
- * that out from them seconds later, and clients that come by until then would wait for nothing.
+ * Detects that this process, or its host, was just paused for so long that the other brokers declared it dead. The
+ * broker learns that from them only seconds later, and until then clients would wait in vain.
  *
- * <p>Thread-safe because its two times are volatile: one timer writes them, everybody reads them.
+ * <p>Thread-safe because both timestamps are volatile and only one timer writes them.
  */
 public final class Standstill {
-    /** Longer than the others wait for a heartbeat, so that a node which they kept goes on at once. */
+    /** Longer than the heartbeat timeout, so that a broker that is still a member resumes immediately. */
     private static final long LONG_NANOS = TimeUnit.SECONDS.toNanos(6);
 
-    /** How long it may take until the membership shows what happened meanwhile. */
+    /** How long the membership view may take to reflect what happened during the pause. */
     private static final long DOUBT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private static final long BEAT_MS = 500;
@@ -29,7 +29,7 @@ public final class Standstill {
         this.trustedFromNanos = beatNanos;
     }
 
-    /** Watches until Vert.x closes. */
+    /** Checks periodically until Vert.x is closed. */
     public void watch(Vertx vertx) {
         beat();
         vertx.setPeriodic(BEAT_MS, ignored -> beat());
@@ -43,7 +43,7 @@ public final class Standstill {
         beatNanos = nowNanos;
     }
 
-    /** Also right in the moment in which the process goes on, before the timer comes to its turn. */
+    /** Also correct immediately after the process resumes, before the timer has fired. */
     boolean isRecent() {
         long nowNanos = clock.nowNanos();
         return nowNanos - beatNanos >= LONG_NANOS || nowNanos - trustedFromNanos < 0;

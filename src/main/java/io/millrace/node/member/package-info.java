@@ -1,6 +1,6 @@
 /**
- * How a node learns that it or another is out of the cluster, and what it does then. May use cluster, cluster.controller,
- * cluster.runtime and common.
+ * Detects that this broker or another has dropped out of the cluster, and reacts to it. May use cluster,
+ * cluster.controller, cluster.runtime and common.
  */
 @NullMarked
 package io.millrace.node.member;

@@ -13,8 +13,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Samples the heap on a thread of its own, from before the first log is loaded until the broker has stopped. It tells the
- * {@link HeapBudget} when the heap is full, and gives up when the JVM is stuck in garbage collection. Thread-safe.
+ * Samples the heap on a dedicated thread, from before the first log is loaded until the broker has stopped. It notifies
+ * the {@link HeapBudget} when the heap is full, and exits the process when the JVM is stuck in garbage collection.
+ * Thread-safe.
  */
 public final class HeapMonitor implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(HeapMonitor.class);
@@ -44,9 +45,9 @@ public final class HeapMonitor implements AutoCloseable {
     private volatile boolean closed;
 
     /**
-     * Creates a monitor that is not started yet.
+     * Creates a monitor without starting it.
      *
-     * @param exit is given the reason when the process must end, and is expected not to return
+     * @param exit called with the reason when the process must exit; not expected to return
      */
     public HeapMonitor(HeapBudget budget, Path logDir, Clock clock, Consumer<String> exit) {
         this.budget = budget;
@@ -67,7 +68,7 @@ public final class HeapMonitor implements AutoCloseable {
         return report;
     }
 
-    /** Ends the process if an OutOfMemoryError on the heap is among the causes of a failed start. */
+    /** Exits the process if a heap OutOfMemoryError is among the causes of a failed startup. */
     public void exitIfOutOfHeap(Throwable failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof OutOfMemoryError

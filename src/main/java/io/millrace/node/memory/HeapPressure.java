@@ -1,8 +1,11 @@
 package io.millrace.node.memory;
 
-/** Judges the heap from periodic samples. One thread calls {@link #sample}; any thread may read the results. */
+/**
+ * Derives the heap pressure level from periodic samples. One thread calls {@link #sample}; any thread may read the
+ * results.
+ */
 final class HeapPressure {
-    /** From good to bad. */
+    /** In order of increasing severity. */
     enum Level {
         NORMAL,
         /** An alert is raised. */

@@ -25,7 +25,7 @@ public final class HeapReport implements FigureSource {
     private static final int NEAR_LIMIT_PERCENT = 90;
     private static final long REJECTION_MEMORY_MS = TimeUnit.MINUTES.toMillis(5);
 
-    /** These evict at their limit, so being there is normal. */
+    /** These evict entries at their limit, so reaching it is normal. */
     private static final Set<HeapUse> EVICTING = EnumSet.of(HeapUse.PRODUCERS, HeapUse.SESSIONS);
 
     private final HeapBudget budget;
@@ -51,7 +51,7 @@ public final class HeapReport implements FigureSource {
         }
     }
 
-    /** Empty while all is well. */
+    /** Returns an empty list while the heap is healthy. */
     public List<HealthCheck> checks() {
         List<HealthCheck> checks = new ArrayList<>();
         Level level = pressure.level();
@@ -78,7 +78,7 @@ public final class HeapReport implements FigureSource {
         return checks;
     }
 
-    /** To follow "The broker is". */
+    /** Returns a phrase that follows "The broker is". */
     String describeHeap() {
         return ("running out of heap: %s of %s are in use after garbage collection%s. Delete unused"
                         + " resources, or restart it with more heap (MILLRACE_HEAP)")

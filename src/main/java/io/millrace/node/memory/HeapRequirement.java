@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The heap that the data of a log directory needs, kept in a file there. A broker that runs out of heap while it loads cannot
- * measure what it has not loaded, so it reports this figure. Confined to one thread at a time.
+ * The heap size needed to load a log directory, stored in a file in that directory. A broker that runs out of heap
+ * while loading cannot measure the rest, so it reports this value. Confined to one thread at a time.
  */
 final class HeapRequirement {
     static final String FILE_NAME = "millrace.heap";
@@ -25,10 +25,10 @@ final class HeapRequirement {
     private static final Logger log = LoggerFactory.getLogger(HeapRequirement.class);
     private static final long STEP_MB = 64;
 
-    /** State below this size fits every heap on which a broker starts at all. */
+    /** State below this size fits in any heap that a broker can start with. */
     private static final long NEGLIGIBLE_BYTES = 8 << 20;
 
-    /** The state that a start loads and cannot evict. */
+    /** The state that is loaded at startup and cannot be evicted. */
     private static final Set<HeapUse> LOADED = EnumSet.of(
             HeapUse.PARTITIONS,
             HeapUse.GROUPS,
@@ -48,7 +48,7 @@ final class HeapRequirement {
     }
 
     /**
-     * Records what the present state needs.
+     * Records the heap size that the current state needs.
      *
      * @param mayLower false while state may still be loading or is being unloaded
      */
@@ -64,7 +64,7 @@ final class HeapRequirement {
         }
     }
 
-    /** The heap to recommend after the present one ran out. */
+    /** Returns the heap size to recommend after the current heap ran out. */
     long recommendedMb() {
         long presentMb = roundUp(budget.maxHeapBytes() >> 20);
         return Math.max(recordedMb, Math.max(2 * presentMb, neededMb()));

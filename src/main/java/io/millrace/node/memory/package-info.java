@@ -1,6 +1,6 @@
 /**
- * Watches the heap of a broker: warns while it fills, and ends a process that is stuck in garbage collection. May use common, http
- * and metrics.
+ * Monitors the broker's heap: warns as it fills, and exits a process that is stuck in garbage collection. May use
+ * common, http and metrics.
  */
 @NullMarked
 package io.millrace.node.memory;

@@ -11,7 +11,9 @@ import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The keys of one port that speaks TLS, and whoever uses them. Confined to one thread at a time. */
+/**
+ * The keys of one TLS port, and the listener that is notified when they are reloaded. Confined to one thread at a time.
+ */
 final class EncryptedPort {
     private static final Logger log = LoggerFactory.getLogger(EncryptedPort.class);
 
@@ -21,23 +23,23 @@ final class EncryptedPort {
     private final RenewedKeys keys;
     private Use use = (settings, keys) -> {};
 
-    /** Takes new keys. */
+    /** Receives reloaded keys. */
     @FunctionalInterface
     interface Use {
         void accept(TlsSettings settings, LoadedKeys keys) throws UnusableKeysException;
     }
 
-    /** Makes something of settings and keys. */
+    /** Builds an object from TLS settings and keys. */
     @FunctionalInterface
     interface Making<T> {
         T of(TlsSettings settings, LoadedKeys keys) throws UnusableKeysException;
     }
 
     /**
-     * Reads the keys.
+     * Loads the keys.
      *
-     * @param settings of the port among those of the node
-     * @throws IOException with a sentence for a person about keys that cannot be used
+     * @param settings extracts the port's TLS settings from the broker config
+     * @throws IOException with a user-facing message, if the keys are unusable
      */
     EncryptedPort(String name, BrokerConfig startup, Function<BrokerConfig, TlsSettings> settings, Clock clock)
             throws IOException {
@@ -63,12 +65,12 @@ final class EncryptedPort {
         }
     }
 
-    /** Has new keys given to {@code use}. */
+    /** Registers {@code use} to receive reloaded keys. */
     void whenRenewed(Use use) {
         this.use = use;
     }
 
-    /** Looks for new keys; reads files. */
+    /** Checks for new keys. Performs blocking file I/O. */
     void look(BrokerConfig now) {
         TlsSettings current = settings.apply(now);
         keys.look(current).ifPresent(renewed -> {

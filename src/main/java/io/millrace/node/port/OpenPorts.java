@@ -12,13 +12,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Tells which ports of a node other machines reach without a login, until somebody says that this is meant. Stateless. */
+/**
+ * Reports the ports that other hosts can reach without authentication, unless the operator has declared this
+ * intentional. Stateless.
+ */
 public final class OpenPorts {
     private static final String OPEN = "OPEN to the network without a login";
 
     private OpenPorts() {}
 
-    /** What stands before a listener, for the ready line; empty where it is open to this machine alone. */
+    /**
+     * Returns a listener's security label for the ready line, or an empty string if it is unauthenticated but only
+     * reachable locally.
+     */
     public static String mark(BrokerConfig config, Listener listener) {
         List<String> words = new ArrayList<>();
         if (config.protocol(listener).isEncrypted()) {
@@ -32,7 +38,7 @@ public final class OpenPorts {
         return words.isEmpty() ? "" : " (" + String.join(", ", words) + ")";
     }
 
-    /** The same of HTTP, whose scheme tells of TLS. */
+    /** Returns the security label for HTTP. The URL scheme already indicates TLS. */
     public static String markOfHttp(BrokerConfig config) {
         return isHttpOpen(config) ? " (" + OPEN + ")" : "";
     }
@@ -48,7 +54,7 @@ public final class OpenPorts {
                 && isReachable(config.http().host());
     }
 
-    /** Ports by which somebody gets in without saying who it is, be it only from this machine; empty when there are none. */
+    /** Returns the ports that accept unauthenticated clients, even if only from this host. */
     public static List<String> withoutLogin(BrokerConfig config) {
         List<String> ports = new ArrayList<>();
         config.listeners().stream()
@@ -69,7 +75,7 @@ public final class OpenPorts {
         return http.login() || http.tls().filter(OpenPorts::wantsCertificate).isPresent();
     }
 
-    /** Whether HTTP lets nobody in who has only a certificate, or nothing. */
+    /** Returns whether HTTP rejects clients that present only a certificate, or no credentials. */
     static boolean isPasswordNeeded(HttpConfig http) {
         return !http.enabled()
                 || (http.login()
@@ -83,16 +89,16 @@ public final class OpenPorts {
         return port.text("ssl.client.auth").filter("required"::equalsIgnoreCase).isPresent();
     }
 
-    /** Whether other machines come to an address; empty stands for every interface. */
+    /** Returns whether other hosts can reach an address. An empty host means all interfaces. */
     private static boolean isReachable(String host) {
         try {
             return host.isEmpty() || !InetAddress.getByName(host).isLoopbackAddress();
         } catch (UnknownHostException unknown) {
-            return true; // The port cannot be bound either, which is told with its reason.
+            return true; // Binding the port will fail too, and that error reports the cause.
         }
     }
 
-    /** The open ports in a sentence; empty when there are none. */
+    /** Returns a warning that lists the open ports, or empty if there are none. */
     public static Optional<String> warning(BrokerConfig config) {
         List<String> open = new ArrayList<>();
         for (Listener listener : config.listeners()) {
@@ -111,7 +117,7 @@ public final class OpenPorts {
                         + " security.open.acknowledged=true");
     }
 
-    /** What health says of them; they do not make a node unwell. */
+    /** Returns health checks for the open ports. They do not make the broker unhealthy. */
     public static List<HealthCheck> checks(BrokerConfig config) {
         List<HealthCheck> checks = new ArrayList<>();
         warning(config).ifPresent(warning -> checks.add(HealthCheck.good("login", warning)));
@@ -119,7 +125,7 @@ public final class OpenPorts {
         return checks;
     }
 
-    /** The same of the port between nodes; may have to ask for the addresses of names. */
+    /** Returns a warning if the inter-broker port is open. May perform DNS lookups. */
     public static Optional<String> warningOfCluster(BrokerConfig config) {
         return isClusterOpen(config)
                 ? Optional.of("OPEN to unauthenticated brokers: any host that can reach its cluster port can join and"
@@ -128,7 +134,7 @@ public final class OpenPorts {
                 : Optional.empty();
     }
 
-    /** Whether others than this machine reach the port between nodes, and need no certificate there. */
+    /** Returns whether other hosts can reach the inter-broker port without a certificate. */
     private static boolean isClusterOpen(BrokerConfig config) {
         ClusterConfig cluster = config.cluster();
         boolean isGuarded = cluster.isAuthorityRequired()

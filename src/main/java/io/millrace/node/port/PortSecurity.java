@@ -38,8 +38,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * TLS of the ports of a node that have it. Their keys are read before anything else starts, so that what is wrong with them is said at
- * once, and later whenever they change. Confined to the thread that starts the node, then to one worker at a time.
+ * TLS and authentication for a broker's ports. Keys are loaded before anything else starts, so that errors are reported
+ * immediately, and are reloaded when they change. Confined to the startup thread, then to one worker at a time.
  */
 public final class PortSecurity {
     private static final Logger log = LoggerFactory.getLogger(PortSecurity.class);
@@ -53,15 +53,15 @@ public final class PortSecurity {
     private final Optional<Issuer> issuerOfHttp;
     private final Optional<SignIn> signIn;
 
-    /** Users of the cluster; nobody as long as this node does not know it. */
+    /** The cluster's users; empty until this broker has the metadata. */
     private volatile Users users = Users.NONE;
 
     private volatile DelegationTokens tokens = DelegationTokens.NONE;
 
     /**
-     * Reads the keys of all ports.
+     * Loads the keys of all ports.
      *
-     * @throws IOException with a sentence for a person about keys that cannot be used
+     * @throws IOException with a user-facing message, if the keys are unusable
      */
     public PortSecurity(BrokerConfig config, Clock clock) throws IOException {
         issuers = new Issuers(clock);
@@ -91,7 +91,7 @@ public final class PortSecurity {
                         "HTTP", config, now -> TlsSettings.of(now.http().tls().orElseThrow(), true), clock))
                 : Optional.empty();
         if (isNeeded()) {
-            // Half a second of processor time, which goes by while the logs are read.
+            // This takes half a second of CPU time, so overlap it with log loading.
             new Thread(TlsPort::isNative, "millrace-boringssl").start();
         }
     }
@@ -134,7 +134,10 @@ public final class PortSecurity {
         return !listeners.isEmpty() || http.isPresent();
     }
 
-    /** Whoever is deleted, gets another password, or has used a delegation token that ends, loses its connections at once. */
+    /**
+     * Immediately closes the connections of users that were deleted, whose password changed, or whose delegation token
+     * ended.
+     */
     public Future<Void> onImage(ClusterImage previous, ClusterImage current) {
         Users now = current.security().users();
         DelegationTokens tokensNow = current.security().tokens();
@@ -146,7 +149,7 @@ public final class PortSecurity {
         return Future.succeededFuture();
     }
 
-    /** What stands before the listeners, by name; nothing for those that are open. */
+    /** Returns the handshake handlers by listener name. Unsecured listeners have none. */
     public Map<String, Gate> gates(BrokerConfig config) throws IOException {
         Map<String, Gate> gates = new HashMap<>();
         for (Listener listener : config.listeners()) {
@@ -164,9 +167,9 @@ public final class PortSecurity {
     }
 
     /**
-     * TLS of the HTTP port; empty where it is plain.
+     * Returns the TLS setup of the HTTP port, or empty if it uses plaintext.
      *
-     * @param renewed is told of new keys
+     * @param renewed notified when the keys are reloaded
      */
     public Optional<HttpTls> ofHttp(Consumer<HttpTls> renewed) throws IOException {
         if (http.isEmpty()) {
@@ -181,19 +184,19 @@ public final class PortSecurity {
         return new HttpTls(settings, keys, TlsPort::withAlert);
     }
 
-    /** Has issuers of tokens tell their keys, which takes a while. */
+    /** Starts fetching signing keys from the identity providers, which takes some time. */
     public void askIssuers(Vertx vertx) {
         issuers.start(vertx);
     }
 
-    /** Asks them no more, since the node stops. */
+    /** Stops polling the identity providers at shutdown. */
     public void leaveIssuers() {
         issuers.stop();
     }
 
     /**
-     * What health says of logins. Who has a token that can be checked, or a password, gets in although an issuer is away; none of it makes
-     * a node unwell.
+     * Returns the health checks for authentication. They never make the broker unhealthy, because passwords and
+     * verifiable tokens still work while an identity provider is unreachable.
      */
     public List<HealthCheck> checks() {
         List<HealthCheck> checks = new ArrayList<>();
@@ -202,7 +205,7 @@ public final class PortSecurity {
         return checks;
     }
 
-    /** What to do where every port wants a login that nobody has yet; empty when all is well. */
+    /** Returns instructions if every port requires authentication but no credentials exist yet, otherwise empty. */
     public Optional<String> warning() {
         return !isLoginNeededEverywhere || policies.values().stream().anyMatch(LoginPolicy::hasUsers)
                 ? Optional.empty()
@@ -212,7 +215,10 @@ public final class PortSecurity {
                                 + " create other users with 'millrace user create'");
     }
 
-    /** Passwords of users whom the settings of the listeners name, for HTTP, too; the first listener that names one counts. */
+    /**
+     * Returns the passwords of users defined in listener configs, which also apply to HTTP. The first listener that
+     * defines a user wins.
+     */
     public Map<String, Secret> passwords(BrokerConfig config) {
         Map<String, Secret> passwords = new HashMap<>();
         for (Listener listener : config.listeners()) {
@@ -224,17 +230,17 @@ public final class PortSecurity {
         return passwords;
     }
 
-    /** Where people log in to the console without a password of the cluster, if they can. */
+    /** Returns the single sign-on for the console, if configured. */
     public Optional<SignIn> signIn() {
         return signIn;
     }
 
-    /** Whose tokens count over HTTP, if any do. */
+    /** Returns the identity provider whose tokens HTTP accepts, if any. */
     public Optional<Issuer> issuerOfHttp() {
         return issuerOfHttp;
     }
 
-    /** Looks for new keys from now on. */
+    /** Starts checking periodically for new keys. */
     public void watch(Vertx vertx, Supplier<BrokerConfig> config) {
         if (isNeeded()) {
             vertx.setPeriodic(

@@ -22,8 +22,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The TLS of all ways between the nodes of a cluster that has a {@code cluster.ca}, or certificates of its own. Confined to the thread that
- * starts the node, then to one worker at a time.
+ * Mutual TLS for all inter-broker connections, using {@code cluster.ca} or separately provided certificates. Confined
+ * to the startup thread, then to one worker at a time.
  */
 public final class PrivateCluster {
     private static final Logger log = LoggerFactory.getLogger(PrivateCluster.class);
@@ -33,7 +33,7 @@ public final class PrivateCluster {
     private final ClusterConfig config;
     private final Clock clock;
     private final MemberSockets sockets;
-    /** What the files were when they were last read, whatever came of it. */
+    /** The state of the files at the last load attempt, successful or not. */
     private List<FileStamp> seen;
 
     private volatile SSLContext context;
@@ -49,9 +49,9 @@ public final class PrivateCluster {
     }
 
     /**
-     * Reads the authority that the settings name; empty where they name none.
+     * Loads the configured CA, or returns empty if there is none.
      *
-     * @throws IOException with a sentence for a person: what is wrong with the file
+     * @throws IOException with a user-facing message, if the file is unusable
      */
     public static Optional<PrivateCluster> of(BrokerConfig node, ClusterAddress own, Clock clock) throws IOException {
         ClusterConfig config = node.cluster();
@@ -75,17 +75,17 @@ public final class PrivateCluster {
         }
     }
 
-    /** How members of the cluster know each other. */
+    /** Returns the TLS setup with which cluster members authenticate each other. */
     public MemberTls members() {
         return new MemberTls(() -> context, config.isAuthorityRequired());
     }
 
-    /** Sockets of the event bus and of replication. */
+    /** Returns the TLS setup for event bus and replication sockets. */
     public MemberSockets sockets() {
         return sockets;
     }
 
-    /** Looks for new keys from now on; whoever is connected stays. */
+    /** Starts checking periodically for new keys. Existing connections stay open. */
     public void watch(Vertx vertx) {
         vertx.setPeriodic(
                 LOOK_INTERVAL_MS,

@@ -25,10 +25,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What {@code --listen ADDRESS} means: clients of other machines come in over TLS and with a login, and the node makes by itself all that
- * this takes. Immutable.
+ * Implements {@code --listen ADDRESS}: remote clients connect with TLS and authentication, and the broker generates the
+ * required keys and credentials. Immutable.
  *
- * @param host as in {@code listeners}
+ * @param host the host, as in {@code listeners}
  */
 public record SafeListening(String host, int port) {
     private static final int USUAL_PORT = 9092;
@@ -39,9 +39,9 @@ public record SafeListening(String host, int port) {
     private static final String NAME = "SASL_SSL";
 
     /**
-     * Reads what somebody typed.
+     * Parses the option value.
      *
-     * @throws ConfigException with a sentence for a person
+     * @throws ConfigException with a user-facing message
      */
     public static SafeListening of(String typed) throws ConfigException {
         String address = typed.strip();
@@ -56,9 +56,9 @@ public record SafeListening(String host, int port) {
     }
 
     /**
-     * Makes keys and the first login where there are none, and says what to set for them.
+     * Generates the keys and initial credentials if they are missing, and returns the config overrides that use them.
      *
-     * @param config as it is without this; what somebody has set for HTTP and super users stays
+     * @param config the config without the overrides; explicit HTTP and super user configs are preserved
      */
     public Map<String, String> prepare(BrokerConfig config, Clock clock) throws ConfigException, IOException {
         if (!config.cluster().isStandalone()) {
@@ -111,7 +111,7 @@ public record SafeListening(String host, int port) {
         return host.startsWith("[") ? host.substring(1, host.length() - 1) : host;
     }
 
-    /** Where clients find this node. */
+    /** Returns the bootstrap address for clients. */
     private String bootstrap(BrokerConfig config) throws IOException {
         for (Listener advertised : config.advertisedListeners()) {
             return bracketed(advertised.host()) + ":" + advertised.port();
@@ -124,7 +124,7 @@ public record SafeListening(String host, int port) {
         return host.contains(":") ? "[" + host.replaceFirst("%.*", "") + "]" : host;
     }
 
-    /** All names and addresses under which this machine may be reached. */
+    /** Returns all names and addresses at which this host may be reached. */
     private List<String> names(BrokerConfig config) throws IOException {
         Set<String> names = new LinkedHashSet<>(List.of("localhost", "127.0.0.1", "::1"));
         if (!ThisMachine.isAny(plain(host))) {

@@ -1,7 +1,7 @@
 /**
- * What stands before the ports of a node: TLS, logins, and a word about those that are open. May use cluster, cluster.hazelcast, common,
- * config, config.key, http, http.server, net, net.member, node.address, security.delegation, security.issuer, security.keys,
- * security.login, security.own, security.tls and security.token.
+ * Security for a broker's ports: TLS, authentication, and warnings about unauthenticated ports. May use cluster,
+ * cluster.hazelcast, common, config, config.key, http, http.server, net, net.member, node.address, security.delegation,
+ * security.issuer, security.keys, security.login, security.own, security.tls and security.token.
  */
 @NullMarked
 package io.millrace.node.port;
