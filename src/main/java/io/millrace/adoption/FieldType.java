@@ -32,7 +32,7 @@ interface FieldType {
             case "text" -> FieldType::text;
             case "bytes" -> FieldType::bytes;
             case "entity" -> FieldType::entity;
-            default -> throw new IllegalArgumentException("there is no type " + name);
+            default -> throw new IllegalArgumentException("unknown field type " + name);
         };
     }
 
@@ -89,13 +89,13 @@ interface FieldType {
                 return number;
             }
         }
-        throw new CorruptRecordException("it has a number of more than 5 bytes");
+        throw new CorruptRecordException("a varint is longer than 5 bytes");
     }
 
     private static byte[] take(ByteBuffer in, int sizeBytes) throws CorruptRecordException {
         if (sizeBytes < 0 || sizeBytes > in.remaining()) {
             throw new CorruptRecordException(
-                    "it has a field of %d bytes where only %d are left".formatted(sizeBytes, in.remaining()));
+                    "a field has a size of %d bytes, but only %d bytes remain".formatted(sizeBytes, in.remaining()));
         }
         byte[] bytes = new byte[sizeBytes];
         in.get(bytes);

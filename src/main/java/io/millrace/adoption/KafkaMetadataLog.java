@@ -83,7 +83,7 @@ public record KafkaMetadataLog(Path directory, List<Path> snapshots, List<Path> 
             begin = offsetOf(latest);
         }
         if (!segments.isEmpty() && offsetOf(segments.get(0)) > begin) {
-            throw new CorruptRecordException("%s begins behind offset %d, and the records between are missing"
+            throw new CorruptRecordException("%s starts after offset %d, so the records in between are missing"
                     .formatted(segments.get(0).getFileName(), begin));
         }
         for (Path segment : segments) {
@@ -103,7 +103,7 @@ public record KafkaMetadataLog(Path directory, List<Path> snapshots, List<Path> 
 
     private static void requireWhole(Path file, boolean whole) throws CorruptRecordException {
         if (!whole) {
-            throw new CorruptRecordException(file.getFileName() + " is damaged");
+            throw new CorruptRecordException(file.getFileName() + " is corrupt");
         }
     }
 
@@ -112,7 +112,7 @@ public record KafkaMetadataLog(Path directory, List<Path> snapshots, List<Path> 
         OptionalLong behind = TornEnd.offsetBehind(segment, offsetOf(segment));
         if (behind.isPresent()) {
             throw new CorruptRecordException(
-                    "%s is damaged before offset %d".formatted(segment.getFileName(), behind.getAsLong()));
+                    "%s is corrupt before offset %d".formatted(segment.getFileName(), behind.getAsLong()));
         }
     }
 
@@ -175,7 +175,7 @@ public record KafkaMetadataLog(Path directory, List<Path> snapshots, List<Path> 
             }
         } catch (CorruptRecordException notUnderstood) {
             throw new CorruptRecordException(
-                    "the record at offset %d of %s is not understood: %s"
+                    "the record at offset %d of %s cannot be parsed: %s"
                             .formatted(offset, file.getFileName(), notUnderstood.getMessage()),
                     notUnderstood);
         }

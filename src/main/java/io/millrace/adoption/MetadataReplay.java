@@ -133,7 +133,7 @@ final class MetadataReplay {
         PartitionRegistration before = topic.get(number);
         if (before == null) {
             throw new CorruptRecordException("it changes partition " + number + " of " + names.get(topicId(record))
-                    + ", which does not exist at that point");
+                    + ", which does not exist at that offset");
         }
         int leader = Integer.parseInt(record.fields().getOrDefault("Leader", Integer.toString(SAME_LEADER)));
         List<Integer> replicas = numbers(record, "Replicas");
@@ -160,7 +160,7 @@ final class MetadataReplay {
         Map<Integer, PartitionRegistration> found = partitions.get(topicId(record));
         if (found == null) {
             throw new CorruptRecordException(
-                    "it is about topic id " + topicId(record) + ", which does not exist at that point");
+                    "it refers to topic ID " + topicId(record) + ", which does not exist at that offset");
         }
         return found;
     }

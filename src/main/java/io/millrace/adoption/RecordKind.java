@@ -86,7 +86,7 @@ record RecordKind(int number, String name, int latestVersion, List<Field> fields
         try {
             int frame = FieldType.number(value);
             if (frame != FRAME_VERSION) {
-                throw new CorruptRecordException("it has a frame of version " + frame + ", and only 1 is known");
+                throw new CorruptRecordException("it has frame version " + frame + ", but only version 1 is supported");
             }
             int number = FieldType.number(value);
             int version = FieldType.number(value);
@@ -97,15 +97,15 @@ record RecordKind(int number, String name, int latestVersion, List<Field> fields
             if (PASSED_OVER.contains(number)) {
                 return Optional.empty();
             }
-            throw new CorruptRecordException("it is of kind " + number + ", which Kafka 4.4 does not have");
+            throw new CorruptRecordException("it has record type " + number + ", which does not exist in Kafka 4.4");
         } catch (BufferUnderflowException cut) {
-            throw new CorruptRecordException("it ends inside a field", cut);
+            throw new CorruptRecordException("it is truncated in the middle of a field", cut);
         }
     }
 
     private Map<String, String> read(ByteBuffer value, int version) throws CorruptRecordException {
         if (version > latestVersion) {
-            throw new CorruptRecordException("it is a %s of version %d, and Kafka 4.4 has them up to version %d"
+            throw new CorruptRecordException("it is a %s of version %d, but Kafka 4.4 supports only versions up to %d"
                     .formatted(name, version, latestVersion));
         }
         Map<String, String> read = new HashMap<>();
@@ -116,7 +116,7 @@ record RecordKind(int number, String name, int latestVersion, List<Field> fields
         }
         FieldType.tagged(value, tagged, read);
         if (value.hasRemaining()) {
-            throw new CorruptRecordException("it is a %s with %d bytes too many".formatted(name, value.remaining()));
+            throw new CorruptRecordException("it is a %s with %d trailing bytes".formatted(name, value.remaining()));
         }
         return read;
     }

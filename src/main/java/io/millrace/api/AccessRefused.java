@@ -23,7 +23,8 @@ public final class AccessRefused extends RuntimeException {
 
     /** Says who may not do what. */
     public static String complaint(RequestContext context, Operation operation, ResourceKind kind, String name) {
-        return context.principal() + " may not " + operation + " " + new ResourcePattern(kind, name, false) + ".";
+        return context.principal() + " is not authorized to " + operation + " " + new ResourcePattern(kind, name, false)
+                + ".";
     }
 
     /** What Kafka says to those who may not touch a resource of this kind. */

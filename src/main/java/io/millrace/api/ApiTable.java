@@ -167,7 +167,7 @@ public final class ApiTable {
                     minVersion <= maxVersion
                             && key.messageType.lowestSupportedVersion() <= minVersion
                             && key.messageType.highestSupportedVersion(true) >= maxVersion,
-                    "%s has no versions %d-%d",
+                    "%s does not support versions %d-%d",
                     key,
                     minVersion,
                     maxVersion);

@@ -17,12 +17,12 @@ import org.jspecify.annotations.Nullable;
  * see a topic is refused under its name whether or not it exists, and its id is one that nobody has. Immutable.
  */
 public record AskedTopics(ClusterImage image, RequestContext context) {
-    private static final Outcome<TopicRegistration> REFUSED =
-            Outcome.refused(Reason.TOPIC_NOT_ALLOWED, "The client may not do this with the topic.");
+    private static final Outcome<TopicRegistration> REFUSED = Outcome.refused(
+            Reason.TOPIC_NOT_ALLOWED, "The client is not authorized to perform this operation on the topic.");
     private static final Outcome<TopicRegistration> UNKNOWN =
-            Outcome.refused(Reason.UNKNOWN_TOPIC_OR_PARTITION, "There is no such topic.");
+            Outcome.refused(Reason.UNKNOWN_TOPIC_OR_PARTITION, "The topic does not exist.");
     private static final Outcome<TopicRegistration> UNKNOWN_ID =
-            Outcome.refused(Reason.UNKNOWN_TOPIC_ID, "No topic has this id.");
+            Outcome.refused(Reason.UNKNOWN_TOPIC_ID, "The topic ID does not exist.");
 
     /** The topic of a name, with which something is to be done. */
     public Outcome<TopicRegistration> named(Operation operation, String name) {

@@ -27,8 +27,8 @@ public interface SaslDialog {
                 RequestContext context, SaslAuthenticateRequestData request) {
             return Future.succeededFuture(new SaslAuthenticateResponseData()
                     .setErrorCode(Errors.ILLEGAL_SASL_STATE.code())
-                    .setErrorMessage("The listener " + context.listener()
-                            + " authenticates nobody: connect with security.protocol=PLAINTEXT."));
+                    .setErrorMessage("Listener " + context.listener()
+                            + " does not use SASL authentication. Connect with security.protocol=PLAINTEXT."));
         }
     };
 

@@ -68,7 +68,7 @@ public final class AuditTrail implements FigureSource {
                 .filter(kind -> config.events().contains(kind.word()))
                 .collect(Collectors.toUnmodifiableSet());
         this.origin = nodeId + "-" + Long.toHexString(clock.nowMs()) + "-";
-        this.toTopic = config.toTopic() ? Optional.of(outbox("its topic", nodeId, version)) : Optional.empty();
+        this.toTopic = config.toTopic() ? Optional.of(outbox("the audit topic", nodeId, version)) : Optional.empty();
         this.toFile = config.file().map(file -> outbox(file.toString(), nodeId, version));
         this.outboxes = Stream.concat(toTopic.stream(), toFile.stream()).toList();
     }
@@ -110,7 +110,8 @@ public final class AuditTrail implements FigureSource {
         return outboxes.stream()
                 .flatMap(outbox -> outbox.complaint().stream())
                 .findFirst()
-                .map(complaint -> complaint + " Until it can, nothing is changed here (audit.required=true).");
+                .map(complaint ->
+                        complaint + " Changes are rejected until it is writable again (audit.required=true).");
     }
 
     /** Notes what somebody did; {@code requestId} may be empty. */
@@ -178,8 +179,8 @@ public final class AuditTrail implements FigureSource {
         return switch (verdict.reason()) {
             case SUPER_USER -> "super.users";
             case RULE -> verdict.rules().get(0).toString();
-            case NO_RULES -> "no rule is about it";
-            case NO_MATCH -> "no rule allows it";
+            case NO_RULES -> "no ACL found for the resource";
+            case NO_MATCH -> "no matching ALLOW ACL";
         };
     }
 
@@ -214,7 +215,7 @@ public final class AuditTrail implements FigureSource {
         long lost = lostCount();
         if (lost > lostBefore && clock.monotonicMs() >= tellOfLossAtMs) {
             log.error(
-                    "The audit trail has lost {} events since the last such line: too many at a time",
+                    "The audit log has dropped {} events since the last report, because its buffer was full",
                     lost - lostBefore);
             lostBefore = lost;
             tellOfLossAtMs = clock.monotonicMs() + TELL_OF_LOSS_EVERY_MS;
@@ -230,12 +231,12 @@ public final class AuditTrail implements FigureSource {
         if (!isOn()) {
             return;
         }
-        out.counter("millrace_audit_events_total", "Events of the audit trail that were written");
+        out.counter("millrace_audit_events_total", "Number of audit events written");
         toTopic.ifPresent(outbox -> out.sample(outbox.writtenCount(), "to", "topic"));
         toFile.ifPresent(outbox -> out.sample(outbox.writtenCount(), "to", "file"));
-        out.counter("millrace_audit_lost_total", "Events of the audit trail for which there was no room")
+        out.counter("millrace_audit_lost_total", "Number of audit events dropped because the buffer was full")
                 .sample(lostCount());
-        out.gauge("millrace_audit_waiting", "Events of the audit trail that wait to be written");
+        out.gauge("millrace_audit_waiting", "Number of audit events waiting to be written");
         toTopic.ifPresent(outbox -> out.sample(outbox.waiting(), "to", "topic"));
         toFile.ifPresent(outbox -> out.sample(outbox.waiting(), "to", "file"));
     }

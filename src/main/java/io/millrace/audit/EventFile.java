@@ -113,7 +113,7 @@ public final class EventFile {
     private static void makeDirectory(Path directory) throws IOException {
         Path above = directory.getParent();
         if (above != null && !Files.isDirectory(above)) {
-            throw new IOException("there is no directory " + above);
+            throw new IOException("directory " + above + " does not exist");
         }
         Files.createDirectory(directory);
     }
@@ -158,7 +158,7 @@ public final class EventFile {
             try {
                 open.close();
             } catch (IOException failure) {
-                log.warn("{} could not be closed; what was written to it is there", path, failure);
+                log.warn("Failed to close {}; the events already written to it are not affected", path, failure);
             }
         }
     }

@@ -87,7 +87,7 @@ record OcsfJson(int nodeId, String version) {
         return switch (deed.ending().result()) {
             case DONE -> who + ": " + what;
             case FAILED -> who + ": " + what + " failed";
-            case REFUSED -> who + ": " + what + " was refused";
+            case REFUSED -> who + ": " + what + " was denied";
         };
     }
 

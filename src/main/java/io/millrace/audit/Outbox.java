@@ -80,7 +80,7 @@ public final class Outbox {
         size.addAndGet(-count);
         written.add(count);
         if (!trouble.isEmpty()) {
-            log.info("The audit trail goes on: {} can be written again", place);
+            log.info("The audit log has resumed: {} is writable again", place);
             trouble = "";
         }
     }
@@ -93,7 +93,8 @@ public final class Outbox {
     public void failed(String reason) {
         if (trouble.isEmpty()) {
             log.error(
-                    "The audit trail cannot be written to {}: {}. Up to {} events wait for it; those beyond are lost",
+                    "The audit log cannot be written to {}: {}. Up to {} events are buffered, and further events"
+                            + " are dropped",
                     place,
                     reason,
                     MAX_EVENTS);
@@ -105,7 +106,7 @@ public final class Outbox {
     Optional<String> complaint() {
         return trouble.isEmpty()
                 ? Optional.empty()
-                : Optional.of("The audit trail cannot be written to " + place + ": " + trouble + ".");
+                : Optional.of("The audit log cannot be written to " + place + ": " + trouble + ".");
     }
 
     /** Events that are not written yet. */

@@ -24,7 +24,7 @@ public record KafkaRecord(String kind, Map<String, String> fields) {
     public String text(String name) {
         String value = fields.get(name);
         if (value == null) {
-            throw new IllegalArgumentException(kind + " has no " + name);
+            throw new IllegalArgumentException(kind + " has no field " + name);
         }
         return value;
     }

@@ -29,10 +29,10 @@ public record NameFilter(List<String> wanted, List<String> unwanted) {
     /** Returns the validation error; empty if the patterns are valid. */
     public Optional<String> complaint() {
         if (wanted.isEmpty()) {
-            return Optional.of("No name is wanted: give at least one, or * for all.");
+            return Optional.of("The filter includes no names. Specify at least one name, or * for all.");
         }
         return wanted.stream().anyMatch(String::isBlank) || unwanted.stream().anyMatch(String::isBlank)
-                ? Optional.of("A name is empty.")
+                ? Optional.of("Names in the filter must not be empty.")
                 : Optional.empty();
     }
 

@@ -60,8 +60,9 @@ public record PartitionRegistration(
                 ? Optional.empty()
                 : Optional.of(new Refusal(
                         Refusal.Reason.LEADER_NOT_AVAILABLE,
-                        topic + "-" + partition + " has no leader since epoch " + leaderEpoch
-                                + ": none of its in-sync replicas " + isr + " is there; start one of these nodes"));
+                        topic + "-" + partition + " has had no leader since leader epoch " + leaderEpoch
+                                + ": none of its in-sync replicas " + isr
+                                + " is available; start one of these brokers"));
     }
 
     /** Returns whether a reassignment is in progress. */
@@ -76,7 +77,7 @@ public record PartitionRegistration(
 
     /** Returns a copy with the same leader and the given ISR. */
     public PartitionRegistration withIsr(List<Integer> changed) {
-        Invariants.check(!changed.isEmpty(), "the in-sync set of partition %d would be empty", partition);
+        Invariants.check(!changed.isEmpty(), "the ISR of partition %d would be empty", partition);
         return new PartitionRegistration(
                 partition, leader, leaderEpoch, partitionEpoch + 1, replicas, changed, adding, removing);
     }
@@ -85,7 +86,7 @@ public record PartitionRegistration(
     public PartitionRegistration ledBy(int elected, List<Integer> changedIsr) {
         Invariants.check(
                 !changedIsr.isEmpty() && (elected == NO_LEADER || changedIsr.contains(elected)),
-                "node %s is not in the in-sync set %s",
+                "broker %s is not in the ISR %s",
                 elected,
                 changedIsr);
         return new PartitionRegistration(
@@ -110,7 +111,7 @@ public record PartitionRegistration(
             List<Integer> nowRemoving) {
         Invariants.check(
                 !changedIsr.isEmpty() && changed.containsAll(changedIsr),
-                "in-sync set %s is not part of the replicas %s",
+                "ISR %s is not a subset of the replicas %s",
                 changedIsr,
                 changed);
         int epoch = nowLeader == leader ? leaderEpoch : leaderEpoch + 1;

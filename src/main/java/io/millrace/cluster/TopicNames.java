@@ -15,18 +15,18 @@ public final class TopicNames {
     /** Returns the validation error message; empty if the name is valid. */
     public static Optional<String> complaint(String name) {
         if (name.isEmpty()) {
-            return Optional.of("A topic name must not be empty.");
+            return Optional.of("Topic name must not be empty.");
         }
         if (name.equals(".") || name.equals("..")) {
-            return Optional.of("Topic name '" + name + "' is reserved for directories.");
+            return Optional.of("Topic name '" + name + "' is invalid: it is a reserved directory name.");
         }
         if (name.length() > MAX_LENGTH) {
-            return Optional.of("Topic name '%s...' has %d characters; at most %d are allowed."
+            return Optional.of("Topic name '%s...' is %d characters long, but the maximum is %d."
                     .formatted(name.substring(0, 20), name.length(), MAX_LENGTH));
         }
         if (!ALLOWED.matcher(name).matches()) {
             return Optional.of(
-                    "Topic name '" + name + "' has characters other than letters, digits, '.', '_' and '-'.");
+                    "Topic name '" + name + "' contains characters other than ASCII alphanumerics, '.', '_' and '-'.");
         }
         return Optional.empty();
     }

@@ -17,7 +17,7 @@ public final class UndecidedCommit extends IOException {
 
     /** @param last whether this broker must restart before it can commit again */
     public UndecidedCommit(String why, boolean last) {
-        super("It is not known whether the change of the cluster's metadata was made: " + why);
+        super("The metadata change may or may not have been committed: " + why);
         this.last = last;
     }
 

@@ -37,12 +37,11 @@ final class Admission {
         int maxConnectionsPerIp = inForce.maxCountPerIp();
         if (total.incrementAndGet() > maxConnections) {
             total.decrementAndGet();
-            return Optional.of("max.connections=" + maxConnections + " clients are connected already");
+            return Optional.of("the broker has reached max.connections=" + maxConnections);
         }
         if (byHost.merge(host, 1, Integer::sum) > maxConnectionsPerIp) {
             leave(host);
-            return Optional.of(
-                    "max.connections.per.ip=" + maxConnectionsPerIp + " clients are connected already from " + host);
+            return Optional.of("the broker has reached max.connections.per.ip=" + maxConnectionsPerIp + " for " + host);
         }
         return Optional.empty();
     }

@@ -169,7 +169,7 @@ final class Exchange implements RequestContext {
     }
 
     private void finish() {
-        Invariants.check(!finished, "a request was answered twice");
+        Invariants.check(!finished, "a request was completed twice");
         finished = true;
         releaseFrame();
         if (pool != null && request.key() == ApiKeys.PRODUCE && reservedBytes > RequestCost.MIN_BYTES) {
@@ -193,8 +193,8 @@ final class Exchange implements RequestContext {
 
     /** Names the request in a log line. */
     String describe() {
-        return request.key() + " (version " + request.version() + ", correlation id "
-                + request.header().correlationId() + ", client id " + clientId() + ")";
+        return request.key() + " (version " + request.version() + ", correlation ID "
+                + request.header().correlationId() + ", client ID " + clientId() + ")";
     }
 
     /** Frees an answer that nobody will write. */

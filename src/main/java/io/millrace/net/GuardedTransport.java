@@ -40,9 +40,9 @@ public class GuardedTransport implements Transport {
     public GuardedTransport(ConnectionCapacity capacity) {
         this.capacity = capacity;
         if (epoll) {
-            log.debug("Sockets use epoll");
+            log.debug("Using the epoll transport");
         } else {
-            log.debug("Sockets use the JDK's selector, since epoll is not to be had: {}", reason());
+            log.debug("Using the NIO transport, because epoll is unavailable: {}", reason());
         }
     }
 

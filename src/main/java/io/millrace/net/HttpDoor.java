@@ -30,9 +30,9 @@ final class HttpDoor extends ChannelInboundHandlerAdapter {
             refused = true;
             ReferenceCountUtil.release(message);
             log.warn(
-                    "{}: closing the connection: it speaks {}",
+                    "{}: closing the connection: the client uses {}",
                     Peer.of(channel.channel(), "HTTP").clientAddress(),
-                    first == 0 ? ofKafka("HTTP") : "TLS, and this port speaks plain HTTP");
+                    first == 0 ? ofKafka("HTTP") : "TLS, but this port expects plain HTTP");
             channel.close();
             return;
         }
@@ -44,7 +44,7 @@ final class HttpDoor extends ChannelInboundHandlerAdapter {
 
     /** A request begins with its length, whose first byte is 0. */
     static String ofKafka(String spoken) {
-        return "Kafka's protocol, and this port speaks " + spoken
-                + ". Clients of Kafka connect to an address of listeners";
+        return "the Kafka protocol, but this port expects " + spoken
+                + ". Kafka clients must connect to an address in 'listeners'";
     }
 }

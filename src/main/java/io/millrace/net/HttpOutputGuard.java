@@ -118,8 +118,8 @@ final class HttpOutputGuard extends ChannelDuplexHandler {
 
     private void close(ChannelHandlerContext context) {
         log.info(
-                "{}: closing the HTTP connection: it has not read {} bytes, and unread responses hold {} bytes of the direct"
-                        + " memory (-XX:MaxDirectMemorySize)",
+                "{}: closing the HTTP connection: the client has not read {} bytes, and unread responses"
+                        + " occupy {} bytes of direct memory (-XX:MaxDirectMemorySize)",
                 Peer.of(context.channel(), "HTTP").clientAddress(),
                 queuedBytes,
                 node.queuedBytes().get());

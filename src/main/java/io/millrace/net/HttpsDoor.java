@@ -37,7 +37,7 @@ public final class HttpsDoor extends ChannelInboundHandlerAdapter {
     private static final long LINGER_MS = 1_000;
 
     private static final String ANSWER_BODY =
-            "This port speaks HTTPS. Ask the same with https:// instead of http://.\n";
+            "This port speaks HTTPS. Retry the request with https:// instead of http://.\n";
     private static final byte[] ANSWER = ("HTTP/1.1 400 Bad Request\r\nContent-Type: text/plain\r\nContent-Length: "
                     + ANSWER_BODY.length() + "\r\nConnection: close\r\n\r\n" + ANSWER_BODY)
             .getBytes(US_ASCII);
@@ -98,11 +98,11 @@ public final class HttpsDoor extends ChannelInboundHandlerAdapter {
         ReferenceCountUtil.release(message);
         boolean isHttp = Character.isLetter(first);
         log.warn(
-                "{}: closing the connection: it speaks {}",
+                "{}: closing the connection: the client uses {}",
                 address(channel),
                 first == 0
                         ? HttpDoor.ofKafka("HTTPS")
-                        : (isHttp ? "plain HTTP" : "neither TLS nor HTTP") + ", and this port speaks HTTPS");
+                        : (isHttp ? "plain HTTP" : "neither TLS nor HTTP") + ", but this port expects HTTPS");
         refuse(channel, isHttp);
     }
 
@@ -145,10 +145,10 @@ public final class HttpsDoor extends ChannelInboundHandlerAdapter {
         public void userEventTriggered(ChannelHandlerContext channel, Object event) {
             if (event instanceof SslHandshakeCompletionEvent handshake) {
                 if (!handshake.isSuccess() && !(handshake.cause() instanceof SSLException)) {
-                    log.info("{}: left during the TLS handshake over HTTPS", address(channel));
+                    log.info("{}: disconnected during the TLS handshake on the HTTPS port", address(channel));
                 } else if (!handshake.isSuccess() && !TlsFailure.isToldAlready(handshake.cause())) {
                     log.warn(
-                            "{}: no TLS connection over HTTPS: {}",
+                            "{}: TLS handshake failed on the HTTPS port: {}",
                             address(channel),
                             TlsFailure.reason(handshake.cause()));
                 }

@@ -42,7 +42,8 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Requ
     private static final Logger log = LoggerFactory.getLogger(KafkaConnection.class);
 
     private static final String ENDED =
-            "The login of this connection has ended: the user is gone, or has another password.";
+            "The credentials of this connection are no longer valid: the user was deleted or the password"
+                    + " was changed.";
 
     /** How long an idle producer may take to ask something and be refused; Kafka's clients leave after nine minutes. */
     private static final long MAX_ENDING_MINUTES = 10;
@@ -349,7 +350,7 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Requ
             repeat = encoded.isPresent() && !wrote;
         } catch (RuntimeException | OutOfMemoryError failed) {
             log.error(
-                    "{}: closing the connection, the answer to {} cannot be written",
+                    "{}: closing the connection: failed to write the response to {}",
                     peer.clientAddress(),
                     exchange.describe(),
                     failed);
@@ -406,7 +407,7 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Requ
         }
         if (transactions.seen()) {
             ending = true;
-            log.warn("{}: refusing all that it asks: {}", peer.clientAddress(), end.get());
+            log.warn("{}: rejecting all further requests: {}", peer.clientAddress(), end.get());
             channel().executor().schedule(this::close, MAX_ENDING_MINUTES, TimeUnit.MINUTES);
         } else {
             reject(end.get());
@@ -421,7 +422,7 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Requ
 
     private void recordsLost(IOException cause) {
         log.warn(
-                "{}: closing the connection, the records of an answer cannot be read any more: {}",
+                "{}: closing the connection: the records of a response can no longer be read: {}",
                 peer.clientAddress(),
                 cause.getMessage());
         close();
@@ -471,7 +472,7 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Requ
         if (cause instanceof IOException) {
             log.debug("{}: connection lost: {}", peer.clientAddress(), cause.toString());
         } else {
-            log.error("{}: closing the connection after an unexpected failure", peer.clientAddress(), cause);
+            log.error("{}: closing the connection after an unexpected error", peer.clientAddress(), cause);
         }
         close();
     }

@@ -146,7 +146,7 @@ public final class KafkaServerVerticle extends VerticleBase {
     @SuppressWarnings("FutureReturnValueIgnored") // Nobody waits for the end of it.
     private void closeLater(Channel channel, Peer peer, long waitMs) {
         log.info(
-                "{}: closing the connection in {} ms: this address opens more connections than its quota {} allows",
+                "{}: closing the connection in {} ms: this IP address has exceeded its {} quota",
                 peer.clientAddress(),
                 waitMs,
                 QuotaKind.CONNECTIONS.word());
@@ -161,8 +161,9 @@ public final class KafkaServerVerticle extends VerticleBase {
         Runnable look = () -> {
             if (!login.isIn() && channel.isOpen()) {
                 log.info(
-                        "{}: closing the connection: no login within {} ms",
+                        "{}: closing the connection: {} did not complete within {} ms",
                         login.peer().clientAddress(),
+                        login.awaitsTlsHandshake() ? "the TLS handshake" : "SASL authentication",
                         patienceMs);
                 channel.close();
             }

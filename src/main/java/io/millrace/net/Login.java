@@ -98,6 +98,11 @@ class Login {
         return greeted;
     }
 
+    /** Whether the listener uses TLS and the handshake has not completed yet. */
+    final boolean awaitsTlsHandshake() {
+        return encrypted && !greeted;
+    }
+
     /** TLS is spoken from now on. */
     final void greeted() {
         greeted = true;

@@ -84,9 +84,9 @@ public final class LoginPolicy {
                 .toList();
         if (mechanisms.isEmpty() && !port.texts("sasl.enabled.mechanisms").isEmpty()) {
             throw new IllegalArgumentException("None of the mechanisms in " + port.nameOf("sasl.enabled.mechanisms")
-                    + " is known here, so nobody could log in at listener " + listener.name() + ". There are "
-                    + String.join(", ", OF_USERS) + ", and " + TOKEN
-                    + " where sasl.oauthbearer.jwks.endpoint.url is set.");
+                    + " is supported, so no client could authenticate on listener " + listener.name()
+                    + ". The supported mechanisms are " + String.join(", ", OF_USERS) + ", and " + TOKEN
+                    + " if sasl.oauthbearer.jwks.endpoint.url is set.");
         }
         for (String mechanism : OF_USERS) {
             users.put(mechanism, new KnownUsers(cluster, jaasUsers(port, mechanism)));
@@ -101,7 +101,7 @@ public final class LoginPolicy {
             return JaasUsers.of(port.secret(key));
         } catch (IllegalArgumentException unknown) {
             throw new IllegalArgumentException(
-                    "Cannot use " + port.prefix() + key + ": " + Quoted.ended(unknown.getMessage()), unknown);
+                    "Invalid value for " + port.prefix() + key + ": " + Quoted.ended(unknown.getMessage()), unknown);
         }
     }
 

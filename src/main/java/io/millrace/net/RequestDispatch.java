@@ -113,16 +113,17 @@ final class RequestDispatch {
     private void fail(Exchange exchange, Throwable cause) {
         ApiException told;
         if (cause instanceof AccessRefused refused) {
-            log.info("{}: {} is refused: {}", exchange.clientAddress(), exchange.describe(), refused.getMessage());
+            log.info("{}: {} was rejected: {}", exchange.clientAddress(), exchange.describe(), refused.getMessage());
             told = refused.error().exception(refused.getMessage());
         } else {
             log.error("{}: {} failed", exchange.clientAddress(), exchange.describe(), cause);
-            told = new UnknownServerException("The server met an unexpected error; its log says more.");
+            told = new UnknownServerException(
+                    "The broker encountered an unexpected error. See the broker log for details.");
         }
         Optional<AbstractResponse> error = errorResponse(exchange, told);
         if (error.isEmpty()) {
             exchange.finishWithoutAnswer();
-            exchange.closeConnection("a request failed, and there is no answer that says so");
+            exchange.closeConnection("a request failed, and no error response can be sent");
         } else {
             finish(exchange, error.get().data());
         }
@@ -133,7 +134,11 @@ final class RequestDispatch {
         try {
             return Optional.ofNullable(exchange.request().body().getErrorResponse(0, told));
         } catch (RuntimeException unexpected) {
-            log.warn("{}: no error can be made for {}", exchange.clientAddress(), exchange.describe(), unexpected);
+            log.warn(
+                    "{}: failed to build an error response for {}",
+                    exchange.clientAddress(),
+                    exchange.describe(),
+                    unexpected);
             return Optional.empty();
         }
     }

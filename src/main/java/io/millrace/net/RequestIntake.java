@@ -156,11 +156,11 @@ final class RequestIntake {
         }
         return length <= requests.maxFrameBytes()
                 ? Optional.empty()
-                : Optional.of(
-                        "a produce request of " + length + " bytes can never fit: the limit is twice"
-                                + " queued.max.request.bytes="
-                                + requests.records().limitBytes()
-                                + ". Send smaller requests (max.request.size), or raise that setting and the JVM's direct memory");
+                : Optional.of("a produce request of " + length
+                        + " bytes exceeds the limit, which is twice queued.max.request.bytes="
+                        + requests.records().limitBytes()
+                        + ". Send smaller requests (max.request.size), or increase queued.max.request.bytes and the"
+                        + " JVM's direct memory");
     }
 
     private @Nullable ByteBuf nextInMemory() {
@@ -284,8 +284,8 @@ final class RequestIntake {
             reservation.release();
         }
         if (failure != null && !closed) {
-            listener.reject("its incomplete request of " + frameBytes + " bytes cannot be kept while other clients wait"
-                    + " for memory: " + failure.getMessage());
+            listener.reject("an incomplete request of " + frameBytes
+                    + " bytes cannot be buffered while other clients are waiting for memory: " + failure.getMessage());
         } else {
             listener.mayContinue();
         }

@@ -89,8 +89,8 @@ final class ResponseWriter {
         blockingMs += SlowClientMonitor.INTERVAL_MS;
         return blockingMs <= GRACE_MS + budget.unsentBytes() / MIN_BYTES_PER_MS
                 ? Optional.empty()
-                : Optional.of("it has not read " + budget.unsentBytes() + " bytes of responses in " + blockingMs
-                        + " ms, while other clients wait for memory ("
+                : Optional.of("the client has not read " + budget.unsentBytes() + " bytes of responses in " + blockingMs
+                        + " ms, while other clients are waiting for memory ("
                         + (holdsRequests ? "queued.max.request.bytes" : "queued.max.response.bytes") + ")");
     }
 }

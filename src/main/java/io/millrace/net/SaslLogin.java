@@ -109,13 +109,14 @@ final class SaslLogin extends Login implements SaslDialog {
         if (now == null) {
             return BEFORE_LOGIN.contains(api)
                     ? Optional.empty()
-                    : Optional.of("it has not logged in, as listener " + peer().listener() + " asks for");
+                    : Optional.of("the client has not authenticated, but listener " + peer().listener()
+                            + " requires SASL authentication");
         }
         if (api == ApiKeys.SASL_HANDSHAKE.id || api == ApiKeys.SASL_AUTHENTICATE.id) {
             return Optional.empty();
         }
         if (now.isOver(policy.nowNanos())) {
-            return Optional.of("its login has ended and was not renewed");
+            return Optional.of("the SASL session has expired, and the client did not re-authenticate");
         }
         return Optional.empty();
     }
@@ -123,7 +124,7 @@ final class SaslLogin extends Login implements SaslDialog {
     @Override
     Optional<String> lengthViolation(int length) {
         return session == null && length > policy.maxMessageBytes()
-                ? Optional.of("a message of " + length + " bytes before the login")
+                ? Optional.of("a message of " + length + " bytes is too large before authentication")
                 : Optional.empty();
     }
 
@@ -136,8 +137,8 @@ final class SaslLogin extends Login implements SaslDialog {
                 && !now.basis().equals(policy.basis(now.user(), now.mechanism(), now.token()))) {
             return Optional.of(
                     now.token().isPresent()
-                            ? "the delegation token that it logged in with has ended"
-                            : "the user is gone or has another password since it logged in");
+                            ? "the delegation token used for authentication is no longer valid"
+                            : "the user was deleted or the password was changed after authentication");
         }
         seen = current;
         return Optional.empty();
@@ -158,8 +159,8 @@ final class SaslLogin extends Login implements SaslDialog {
         Session before = session;
         boolean same = before == null || before.mechanism().equals(wanted.mechanism());
         if (!mechanisms.contains(wanted.mechanism()) || !same) {
-            request.closeConnection("it wants to log in with " + Printable.of(wanted.mechanism()) + ", and there is "
-                    + String.join(", ", mechanisms));
+            request.closeConnection("the client requested SASL mechanism " + Printable.of(wanted.mechanism())
+                    + ", but the enabled mechanisms are " + String.join(", ", mechanisms));
             answer.setErrorCode(Errors.UNSUPPORTED_SASL_MECHANISM.code()).setMechanisms(mechanisms);
             return later(answer, policy.failures().failed(peer().clientHost()));
         }
@@ -200,7 +201,7 @@ final class SaslLogin extends Login implements SaslDialog {
                 return Future.succeededFuture(answer.setAuthBytes(done.message().getBytes(UTF_8))
                         .setSessionLifetimeMs(session == null ? 0 : session.lifetimeMs()));
             }
-            request.closeConnection("it could not log in");
+            request.closeConnection("authentication failed");
             answer.setErrorCode(Errors.SASL_AUTHENTICATION_FAILED.code())
                     .setErrorMessage(
                             objection != null
@@ -230,7 +231,7 @@ final class SaslLogin extends Login implements SaslDialog {
     private Future<LoginStep> step(byte[] message) {
         LoginExchange now = exchange;
         if (now == null) {
-            return Future.failedFuture("no login was begun");
+            return Future.failedFuture("no SASL handshake was started");
         }
         if (objection != null) {
             return Future.succeededFuture(objection.refusal());
@@ -256,10 +257,11 @@ final class SaslLogin extends Login implements SaslDialog {
         if (step instanceof LoginStep.Done done) {
             if (before != null && !before.user().equals(done.user())) {
                 return refused(new LoginStep.Refused(
-                        done.user(), "it logged in as " + Printable.of(before.user()) + " before"));
+                        done.user(), "re-authentication cannot change the user from " + Printable.of(before.user())));
             }
             if (done.token().isEmpty() && !policy.users().of(done.user()).equals(asked.of(done.user()))) {
-                return refused(new LoginStep.Refused(done.user(), "the user was changed meanwhile"));
+                return refused(
+                        new LoginStep.Refused(done.user(), "the user's credentials changed during authentication"));
             }
             session = new Session(
                     done.user(),
@@ -273,7 +275,7 @@ final class SaslLogin extends Login implements SaslDialog {
             is(done.user(), done.groups());
             tell(done.user(), done.groups(), mechanism, "");
             policy.failures().succeeded(peer().clientHost());
-            log.debug("{}: logged in as {} with {}", peer().clientAddress(), Printable.of(done.user()), mechanism);
+            log.debug("{}: authenticated as {} with {}", peer().clientAddress(), Printable.of(done.user()), mechanism);
         } else if (step instanceof LoginStep.Refused refused) {
             return refused(refused);
         } else if (step instanceof LoginStep.Objection now) {
@@ -285,7 +287,7 @@ final class SaslLogin extends Login implements SaslDialog {
 
     private LoginStep refused(LoginStep.Refused refused) {
         log.warn(
-                "{}: refused the login of '{}' with {} on listener {}: {}",
+                "{}: authentication failed for '{}' with {} on listener {}: {}",
                 peer().clientAddress(),
                 Printable.of(refused.user()),
                 mechanism,

@@ -30,7 +30,7 @@ final class ThrottleTime {
                 Object same = setter.get().invokeExact((Object) answer, waitMs);
                 assert same == answer;
             } catch (Throwable bug) {
-                throw new IllegalStateException("an answer takes no time to wait", bug);
+                throw new IllegalStateException("cannot set the throttle time of a response", bug);
             }
         }
     }

@@ -33,8 +33,9 @@ final class TlsDoor extends ByteToMessageDecoder {
             return;
         }
         log.warn(
-                "{}: closing the connection: it speaks plain text, and listener {} (port {}) speaks TLS. The client"
-                        + " needs security.protocol=SSL, or SASL_SSL where it has to log in.",
+                "{}: closing the connection: the client sent plaintext, but listener {} (port {}) requires"
+                        + " TLS. Set security.protocol=SSL on the client, or SASL_SSL if the listener requires SASL"
+                        + " authentication.",
                 peer.clientAddress(),
                 peer.listener(),
                 peer.localPort());

@@ -20,25 +20,25 @@ final class TlsFailure {
         String message = String.valueOf(cause.getMessage());
         String known = message.toLowerCase(Locale.ROOT).replace('_', ' ');
         if (known.contains("peer did not return a certificate") || known.contains("empty client certificate chain")) {
-            return "the client showed no certificate that an authority of ssl.truststore signed, and ssl.client.auth=required asks"
-                    + " for one";
+            return "the client did not present a certificate signed by a CA in ssl.truststore, but"
+                    + " ssl.client.auth=required is set";
         }
         if (known.contains("unknown ca")
                 || known.contains("certificate unknown")
                 || known.contains("bad certificate")) {
-            return "the client does not trust the certificate of this node: it needs the authority's certificate"
-                    + " (ssl.truststore.location, ssl.ca.location), and the address it uses must be in the certificate ("
-                    + message + ")";
+            return "the client does not trust this broker's certificate: it needs the CA certificate"
+                    + " (ssl.truststore.location, ssl.ca.location), and the address that it connects to must be"
+                    + " listed in the broker's certificate (" + message + ")";
         }
         if (known.contains("bad packet length")) {
-            return "the client broke it off, as openssl does when it does not trust the certificate of this node: it"
-                    + " needs the authority's certificate (ssl.ca.location)";
+            return "the client aborted the handshake, as OpenSSL does when it does not trust this broker's"
+                    + " certificate: it needs the CA certificate (ssl.ca.location)";
         }
         if (known.contains("certificate expired")) {
-            return "the client says that the certificate of this node has expired";
+            return "the client reports that this broker's certificate has expired";
         }
         if (known.contains("unsupported protocol") || known.contains("no shared cipher")) {
-            return "the client speaks no version or cipher suite of TLS that this node has (" + message + ")";
+            return "the client and this broker have no TLS version or cipher suite in common (" + message + ")";
         }
         return message;
     }

@@ -61,7 +61,8 @@ final class TlsGreeting extends ChannelInboundHandlerAdapter {
         owner.ifPresent(this::enter);
         if (owner.isEmpty()) {
             log.warn(
-                    "{}: closing the connection: no rule of ssl.principal.mapping.rules fits the certificate of {}",
+                    "{}: closing the connection: no rule in ssl.principal.mapping.rules matches the certificate"
+                            + " subject {}",
                     login.peer().clientAddress(),
                     subject);
             channel.close();
@@ -80,9 +81,9 @@ final class TlsGreeting extends ChannelInboundHandlerAdapter {
         String address = login.peer().clientAddress();
         String listener = login.peer().listener();
         if (!(cause instanceof SSLException)) {
-            log.info("{}: left during the TLS handshake on listener {}", address, listener);
+            log.info("{}: disconnected during the TLS handshake on listener {}", address, listener);
         } else if (!TlsFailure.isToldAlready(cause)) {
-            log.warn("{}: no TLS connection on listener {}: {}", address, listener, TlsFailure.reason(cause));
+            log.warn("{}: TLS handshake failed on listener {}: {}", address, listener, TlsFailure.reason(cause));
         }
     }
 

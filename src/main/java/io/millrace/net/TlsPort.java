@@ -55,7 +55,8 @@ public final class TlsPort {
     public static boolean isNative() {
         if (!OpenSsl.isAvailable()) {
             log.warn(
-                    "BoringSSL cannot be loaded on this machine, so the JDK encrypts, at a tenth of its speed: {}",
+                    "Cannot load BoringSSL on this platform. Falling back to the JDK's TLS implementation, which"
+                            + " has a tenth of the throughput: {}",
                     String.valueOf(OpenSsl.unavailabilityCause()));
         }
         return OpenSsl.isAvailable();
@@ -71,8 +72,9 @@ public final class TlsPort {
         List<String> ciphers = settings.cipherSuites();
         if (boring && !ciphers.isEmpty() && ciphers.stream().noneMatch(suite -> fits(suite, settings.protocols()))) {
             throw new UnusableKeysException("None of the cipher suites " + ciphers
-                    + " (ssl.cipher.suites) is known here for " + settings.protocols()
-                    + " (ssl.enabled.protocols), so nobody could connect. Leave them out for all good ones.");
+                    + " (ssl.cipher.suites) is supported for " + settings.protocols()
+                    + " (ssl.enabled.protocols), so no client could connect. Leave ssl.cipher.suites unset to"
+                    + " enable the default secure suites.");
         }
         try {
             SslContextBuilder builder = SslContextBuilder.forServer(keys.keyManagers())
@@ -87,7 +89,7 @@ public final class TlsPort {
             }
             return builder.build();
         } catch (SSLException | IllegalArgumentException unusable) {
-            throw new UnusableKeysException("TLS cannot be set up: " + unusable.getMessage(), unusable);
+            throw new UnusableKeysException("Cannot initialize TLS: " + unusable.getMessage(), unusable);
         }
     }
 

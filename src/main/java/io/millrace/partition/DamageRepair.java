@@ -76,7 +76,7 @@ final class DamageRepair {
             partitionLog.damage().lookForFiles();
         } catch (IOException failed) {
             log.warn(
-                    "{}: cannot tell whether the files in {} are all there: {}",
+                    "{}: failed to check {} for missing files: {}",
                     partitionLog.topicPartition(),
                     partitionLog.directory(),
                     failed.toString());
@@ -87,7 +87,8 @@ final class DamageRepair {
         if (!lamented.equals(Optional.of(damage))) {
             lamented = Optional.of(damage);
             log.error(
-                    "{}: {}; no other replica is in sync to copy them from. Reads of them are refused, all else goes on. {}",
+                    "{}: {}; there is no other in-sync replica to repair them from. Reads of these records fail,"
+                            + " and other requests are not affected. {}",
                     partitionLog.topicPartition(),
                     damage.sentence(),
                     damage.advice());

@@ -97,8 +97,8 @@ final class HangWatch {
                 .collect(Collectors.toSet());
         if (isFirst) {
             log.warn(
-                    "A disk has not come to an end with what it was told for {} s, and does not say that it failed. {} partitions that this"
-                            + " node leads ask for another leader. Look at the disks of log.dirs; the kernel's log tells of hung ones",
+                    "Disk I/O has been stalled for {} s without an error. Resigning leadership of {} partitions."
+                            + " Check the disks in log.dirs, and the kernel log for hung I/O",
                     patienceMs / 1_000,
                     led.size());
         }

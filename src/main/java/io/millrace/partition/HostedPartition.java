@@ -202,7 +202,7 @@ public final class HostedPartition {
                     records,
                     new Refusal(
                             Refusal.Reason.THROTTLED,
-                            topicPartition() + ": too many appends are waiting for the disk; send again later"));
+                            topicPartition() + ": too many appends are waiting for disk I/O; retry later"));
             return;
         }
         enqueue(new QueuedAppend(batch, slot, records, sizeBytes, budget, AppendOrigin.CLIENT, QueuedAppend.ANY_EPOCH));

@@ -33,13 +33,13 @@ final class IsrUpdates {
     void logOutcome(PartitionRegistration before, IsrProposal proposal, Optional<IsrOutcome> outcome) {
         if (outcome.isEmpty()) {
             log.warn(
-                    "{} epoch {}: nobody knows whether the in-sync set is {} now; asked again",
+                    "{} epoch {}: the outcome of the ISR update to {} is unknown; retrying",
                     partition.topicPartition(),
                     proposal.leaderEpoch(),
                     proposal.isr());
         } else if (outcome.get() instanceof IsrOutcome.Refused refused) {
             log.info(
-                    "{} epoch {}: the in-sync set stays {}: {}",
+                    "{} epoch {}: ISR update rejected, the ISR remains {}: {}",
                     partition.topicPartition(),
                     proposal.leaderEpoch(),
                     before.isr(),
@@ -58,7 +58,7 @@ final class IsrUpdates {
                 && after.leaderEpoch() == before.leaderEpoch()
                 && !after.isr().equals(before.isr())) {
             log.info(
-                    "{} epoch {}: in sync are {} (were {}), partition epoch {}",
+                    "{} epoch {}: ISR updated to {} (was {}), partition epoch {}",
                     partition.topicPartition(),
                     after.leaderEpoch(),
                     after.isr(),

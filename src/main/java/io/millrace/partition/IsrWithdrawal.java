@@ -66,7 +66,7 @@ final class IsrWithdrawal {
                 .withdrawals()
                 .withdraw(partition.topicId(), name.partition())
                 .onComplete(done -> partition.command(writer -> writer.onWithdrawn()));
-        log.warn("{}: asks to leave the in-sync set, because {}", name, why);
+        log.warn("{}: requesting removal from the ISR, because {}", name, why);
     }
 
     void onAnswered() {

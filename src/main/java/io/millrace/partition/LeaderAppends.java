@@ -102,8 +102,9 @@ final class LeaderAppends {
                     append,
                     refused(new Refusal(
                             Refusal.Reason.OUT_OF_ORDER_SEQUENCE,
-                            log.topicPartition() + " has nothing of the producer of transaction '"
-                                    + transaction.transactionalId() + "' yet, and this batch is not its first")));
+                            log.topicPartition() + " has no state for the producer with transactional ID '"
+                                    + transaction.transactionalId()
+                                    + "', and this is not the producer's first batch")));
         }
         return passage == TransactionGate.Passage.OPEN;
     }
@@ -147,8 +148,8 @@ final class LeaderAppends {
         if (append.leaderEpoch() != QueuedAppend.ANY_EPOCH && append.leaderEpoch() != state.leaderEpoch()) {
             return Optional.of(new Refusal(
                     Refusal.Reason.NOT_LEADER,
-                    log.topicPartition() + " is in leader epoch " + state.leaderEpoch()
-                            + "; the append was decided in epoch " + append.leaderEpoch()));
+                    log.topicPartition() + " is at leader epoch " + state.leaderEpoch()
+                            + ", but the append was issued in leader epoch " + append.leaderEpoch()));
         }
         Optional<Refusal> mirror = state.notForProducers();
         if (mirror.isPresent()) {
@@ -226,14 +227,14 @@ final class LeaderAppends {
             return comesAgain(Refusal.Reason.STORAGE_ERROR, "could not be written");
         }
         return turnedAway.explains(append.records(), append.start())
-                ? comesAgain(Refusal.Reason.NOT_ENOUGH_REPLICAS, "was turned away")
+                ? comesAgain(Refusal.Reason.NOT_ENOUGH_REPLICAS, "was rejected")
                 : refused;
     }
 
     /** @param reason an error after which all clients retry the batch unchanged */
     private AppendOutcome comesAgain(Refusal.Reason reason, String what) {
         return refused(new Refusal(
-                reason, log.topicPartition() + ": a batch before this one " + what + ", and has to come again first"));
+                reason, log.topicPartition() + ": an earlier batch " + what + " and must be retried first"));
     }
 
     private void park(QueuedAppend append, long requiredOffset, AppendOutcome outcome) {
@@ -271,11 +272,11 @@ final class LeaderAppends {
     }
 
     private AppendOutcome timedOut() {
-        return refused(
-                new Refusal(
-                        Refusal.Reason.TIMED_OUT,
-                        log.topicPartition()
-                                + ": written, but not acknowledged by the in-sync replicas' disks within the request's timeout"));
+        return refused(new Refusal(
+                Refusal.Reason.TIMED_OUT,
+                log.topicPartition()
+                        + ": the records were written, but the request timed out before all in-sync replicas had"
+                        + " fsynced them"));
     }
 
     /**

@@ -42,20 +42,20 @@ final class LogCleanup {
             return Outcome.refused(
                     Refusal.Reason.POLICY_VIOLATION,
                     partitionLog.topicPartition()
-                            + " is compacted (cleanup.policy=compact): its records go by key, not by offset");
+                            + " is compacted (cleanup.policy=compact), so its records cannot be deleted by offset");
         }
         long target = beforeOffset == -1 ? highWatermark : beforeOffset;
         if (target < 0 || target > highWatermark) {
             return Outcome.refused(
                     Refusal.Reason.OFFSET_OUT_OF_RANGE,
-                    partitionLog.topicPartition() + ": cannot delete before offset " + target
-                            + ", the high watermark is " + highWatermark);
+                    partitionLog.topicPartition() + ": cannot delete records before offset " + target
+                            + ", because the high watermark is " + highWatermark);
         }
         try {
             partitionLog.advanceLogStart(target);
             return Outcome.done(target);
         } catch (IOException failure) {
-            return new Outcome.Refused<>(health.refusal("could not move the log start", failure));
+            return new Outcome.Refused<>(health.refusal("could not advance the log start offset", failure));
         }
     }
 
@@ -80,7 +80,7 @@ final class LogCleanup {
             partitionLog.applyRetention(highWatermark, copiedEnd(tier), hold);
         } catch (IOException failure) {
             log.warn(
-                    "{} retention failed in {}: {}",
+                    "{}: failed to apply retention in {}: {}",
                     partitionLog.topicPartition(),
                     partitionLog.directory(),
                     failure.toString());
@@ -106,7 +106,7 @@ final class LogCleanup {
             partitionLog.giveSpaceBack();
         } catch (IOException failure) {
             log.warn(
-                    "{} keeps unused space in {} until its next append: {}",
+                    "{}: failed to release preallocated space in {}, which is kept until the next append: {}",
                     partitionLog.topicPartition(),
                     partitionLog.directory(),
                     failure.toString());
@@ -119,7 +119,10 @@ final class LogCleanup {
             partitionLog.rollForCompaction();
             return CleaningPolicy.plan(partitionLog, checkpoint, lastStable, nowMs);
         } catch (IOException | CorruptRecordException failure) {
-            log.warn("{} cannot be looked at for compaction: {}", partitionLog.topicPartition(), failure.toString());
+            log.warn(
+                    "{}: failed to check whether the log needs compaction: {}",
+                    partitionLog.topicPartition(),
+                    failure.toString());
             return Optional.empty();
         }
     }
@@ -130,7 +133,7 @@ final class LogCleanup {
             return LogCleaner.install(partitionLog, cleaned);
         } catch (IOException failure) {
             log.warn(
-                    "{} compacted segments could not be put in place: {}",
+                    "{}: failed to swap in the compacted segments: {}",
                     partitionLog.topicPartition(),
                     failure.toString());
             return false;

@@ -90,7 +90,7 @@ final class MirrorWriter {
         try {
             Path kept = log.keepFrom(Math.max(cut, log.logStartOffset()), UNMIRRORED);
             LOG.warn(
-                    "{}: the source does not have offsets {} to {} as they are here: they are kept in {} and cut",
+                    "{}: offsets {} to {} diverge from the source cluster; saved them to {} and truncating the log",
                     log.topicPartition(),
                     cut,
                     end - 1,
@@ -99,8 +99,8 @@ final class MirrorWriter {
         } catch (IOException failed) {
             return Optional.of(new Refusal(
                     Refusal.Reason.STORAGE_ERROR,
-                    log.topicPartition() + " has offsets from " + cut
-                            + " on that the source does not have, and they could not be kept in a file: "
+                    log.topicPartition() + " diverges from the source cluster at offset " + cut
+                            + ", and the diverging records could not be saved to a file: "
                             + Quoted.ended(failed.getMessage())));
         }
     }

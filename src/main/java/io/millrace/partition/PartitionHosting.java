@@ -174,7 +174,7 @@ public final class PartitionHosting implements ImageListener {
     private Future<Void> removeReplicas(List<HostedPartition> leaving) {
         leaving.forEach(hosted ->
                 directory.remove(hosted.topicId(), hosted.topicPartition().partition()));
-        return remove(leaving, Refusal.Reason.NOT_LEADER, " has no replica on this node any more");
+        return remove(leaving, Refusal.Reason.NOT_LEADER, " no longer has a replica on this broker");
     }
 
     private Future<Void> remove(List<HostedPartition> removed, Refusal.Reason reason, String why) {
@@ -199,7 +199,7 @@ public final class PartitionHosting implements ImageListener {
                 verticles.hostingWork().run(() -> logs.delete(hosted.topicPartition()));
             } catch (IOException failure) {
                 log.error(
-                        "{} could not be deleted from {} ({}): remove that directory by hand while this node is stopped",
+                        "{}: failed to delete {} ({}). Remove the directory manually while the broker is stopped",
                         hosted.topicPartition(),
                         hosted.log().directory(),
                         failure.toString());
@@ -239,7 +239,7 @@ public final class PartitionHosting implements ImageListener {
                 hosted.add(verticles.hostingWork().get(() -> open(opening)));
             } catch (IOException | RuntimeException failure) {
                 log.error(
-                        "{} cannot be opened and is tried again every {} s: {}",
+                        "{}: failed to open the log, retrying every {} s: {}",
                         opening.topicPartition(),
                         RETRY_OPEN_MS / 1000,
                         failure.toString());
@@ -254,7 +254,8 @@ public final class PartitionHosting implements ImageListener {
         Optional<PartitionLog> existing = logs.log(topicPartition);
         if (existing.isPresent() && !existing.get().topicId().equals(opening.topicId())) {
             log.warn(
-                    "{} on disk belongs to topic id {}, which was deleted while this node was down: it is removed",
+                    "{}: deleting the local log of topic ID {}, because the topic was deleted while this broker"
+                            + " was down",
                     topicPartition,
                     existing.get().topicId());
             logs.delete(topicPartition);

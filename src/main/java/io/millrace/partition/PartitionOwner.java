@@ -169,7 +169,7 @@ final class PartitionOwner implements PendingAppends.Settler {
     }
 
     private long take(HostedPartition partition, long maxBytes) {
-        Invariants.check(partition.owner() == this, "a partition was queued at an owner that does not own it");
+        Invariants.check(partition.owner() == this, "a partition was queued on an instance that does not own it");
         PartitionWriter writer = partition.writer();
         if (!writer.assignment().to(this)) {
             writer.assignment().attach(this);

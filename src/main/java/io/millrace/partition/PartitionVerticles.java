@@ -137,7 +137,8 @@ public final class PartitionVerticles {
         ports.withdrawals()
                 .withdraw(topicId, partition)
                 .onFailure(undecided -> log.warn(
-                        "Partition {} of topic id {} cannot be opened here, and it is not known whether others lead it: {}",
+                        "Partition {} of topic ID {} cannot be opened on this broker, and it is unknown whether its"
+                                + " leadership has moved: {}",
                         partition,
                         topicId,
                         undecided.toString()));
@@ -148,7 +149,8 @@ public final class PartitionVerticles {
         ports.withdrawals()
                 .withdrawAll(partitions)
                 .onFailure(undecided -> log.warn(
-                        "{} partitions cannot be written here, and it is not known whether others lead them: {}",
+                        "{} partitions cannot be written on this broker, and it is unknown whether their leadership"
+                                + " has moved: {}",
                         partitions.size(),
                         undecided.toString()));
     }
@@ -300,7 +302,7 @@ public final class PartitionVerticles {
                         control,
                         ownerOf(hosted.topicId(), hosted.topicPartition().partition())))
                 .toList();
-        log.info("{} partition instances now, {} partitions move", count(), moves.size());
+        log.info("Resized to {} partition instances, moving {} partitions", count(), moves.size());
         return Future.join(moves).mapEmpty();
     }
 

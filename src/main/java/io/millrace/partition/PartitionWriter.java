@@ -174,7 +174,9 @@ final class PartitionWriter implements FlushMember {
     /** Switches to a future replica in another log directory. The result is false if too much remains to be copied. */
     Outcome<Boolean> relocate(LogMoves moves, FutureReplica copy) {
         if (state.retired()) {
-            return Outcome.refused(Refusal.Reason.UNKNOWN_TOPIC_OR_PARTITION, partition.topicPartition() + " is gone");
+            return Outcome.refused(
+                    Refusal.Reason.UNKNOWN_TOPIC_OR_PARTITION,
+                    partition.topicPartition() + " is no longer hosted on this broker");
         }
         try {
             return Outcome.done(moves.finish(copy));
@@ -210,7 +212,8 @@ final class PartitionWriter implements FlushMember {
             return false;
         }
         log.info(
-                "{} leader is node {} in epoch {} (was epoch {}), log end {}, high watermark {}",
+                "{}: leader is broker {} in leader epoch {} (previous epoch {}), log end offset {}, high"
+                        + " watermark {}",
                 partition.topicPartition(),
                 term.leader(),
                 term.leaderEpoch(),
@@ -251,7 +254,7 @@ final class PartitionWriter implements FlushMember {
 
     void shutDown() {
         if (!state.down()) {
-            goDown(new Refusal(Refusal.Reason.SHUTTING_DOWN, "this node is shutting down: try again shortly"));
+            goDown(new Refusal(Refusal.Reason.SHUTTING_DOWN, "this broker is shutting down; retry shortly"));
         }
     }
 
@@ -260,8 +263,8 @@ final class PartitionWriter implements FlushMember {
         Refusal refusal = new Refusal(
                 Refusal.Reason.STORAGE_ERROR,
                 partition.topicPartition() + " is offline after an internal error (" + broken
-                        + "): restart this node and report the stack trace in its log");
-        log.error("{} goes offline", partition.topicPartition(), broken);
+                        + "); restart this broker and report the stack trace from its log");
+        log.error("{}: marking the partition offline", partition.topicPartition(), broken);
         goDown(refusal);
         return refusal;
     }

@@ -91,8 +91,8 @@ final class RecordDeletions {
         return Outcome.refused(
                 Refusal.Reason.TIMED_OUT,
                 log.topicPartition() + ": the records before offset " + deletion.firstKept()
-                        + " are deleted here, but not on every in-sync replica within the request's timeout; until they are,"
-                        + " another leader may still have them: delete again");
+                        + " were deleted on the leader, but the request timed out before all in-sync replicas had"
+                        + " deleted them. They can reappear after a leader change, so retry the deletion");
     }
 
     /** Fails all pending deletions, because this broker is no longer the leader. */

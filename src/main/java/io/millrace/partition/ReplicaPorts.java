@@ -25,7 +25,7 @@ public record ReplicaPorts(
     public static ReplicaPorts alone() {
         return new ReplicaPorts(
                 proposal -> Future.succeededFuture(new IsrOutcome.Refused(
-                        new Refusal(Refusal.Reason.INVALID_REQUEST, "a standalone node does not change in-sync sets"))),
+                        new Refusal(Refusal.Reason.INVALID_REQUEST, "a standalone broker does not change the ISR"))),
                 partition -> {},
                 (topicId, partition) -> Future.succeededFuture(),
                 Optional::empty);

@@ -50,7 +50,7 @@ final class StartCheckpoint {
             begin();
         } else if (!(done.cause() instanceof RejectedExecutionException)) {
             log.warn(
-                    "It cannot be written down where {} logs start now, which is tried again: {}",
+                    "Failed to checkpoint the log start offsets of {} partitions, will retry: {}",
                     written.size(),
                     done.cause().toString());
             moved.addAll(written);

@@ -33,11 +33,13 @@ final class TierStart {
             return;
         }
         String kept = parts && mark.endOffset() < end
-                ? "; what was here behind them is kept in " + partitionLog.keepFrom(mark.endOffset(), "replaced")
+                ? "; the local records after that offset were saved to "
+                        + partitionLog.keepFrom(mark.endOffset(), "replaced")
                 : "";
         long next = Math.max(mark.endOffset(), mark.startOffset());
         log.warn(
-                "{} ends at {} here and the object store has committed records up to {}: the log goes on behind them{}",
+                "{}: the local log ends at offset {}, and remote storage has committed records up to offset"
+                        + " {}. The log continues after the remote records{}",
                 partitionLog.topicPartition(),
                 end,
                 mark.endOffset(),

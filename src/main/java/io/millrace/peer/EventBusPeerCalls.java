@@ -59,7 +59,7 @@ public final class EventBusPeerCalls implements PeerCalls {
     }
 
     private <Q, R> void callHere(PeerLane.Call<R> call, PeerRequest<Q, R> kind, Q question, long timeoutMs) {
-        long timer = vertx.setTimer(timeoutMs, late -> call.endUnanswered("took too long to answer itself"));
+        long timer = vertx.setTimer(timeoutMs, late -> call.endUnanswered("timed out handling its own request"));
         askHere(kind, question).onSuccess(answer -> {
             vertx.cancelTimer(timer);
             call.end(answer);
@@ -80,9 +80,9 @@ public final class EventBusPeerCalls implements PeerCalls {
         ReplyFailure kind =
                 failure instanceof ReplyException reply ? reply.failureType() : ReplyFailure.RECIPIENT_FAILURE;
         return switch (kind) {
-            case NO_HANDLERS -> "is not in the cluster at the moment";
-            case TIMEOUT -> "did not answer within " + timeoutMs + " ms";
-            default -> "did not answer: " + failure.getMessage();
+            case NO_HANDLERS -> "is not currently a member of the cluster";
+            case TIMEOUT -> "did not respond within " + timeoutMs + " ms";
+            default -> "did not respond: " + failure.getMessage();
         };
     }
 
@@ -90,8 +90,8 @@ public final class EventBusPeerCalls implements PeerCalls {
         try {
             call.end(PeerMessages.readAnswer(kind, answer));
         } catch (IOException unreadable) {
-            log.warn("an answer about {} cannot be read", kind.name(), unreadable);
-            call.endUnanswered("gave an answer that cannot be read");
+            log.warn("Failed to decode an inter-broker response of type {}", kind.name(), unreadable);
+            call.endUnanswered("sent a response that cannot be decoded");
         }
     }
 
@@ -108,12 +108,12 @@ public final class EventBusPeerCalls implements PeerCalls {
             askHere(kind, PeerMessages.readQuestion(kind, message.body()))
                     .onSuccess(outcome -> message.reply(PeerMessages.answer(kind, outcome)));
         } catch (IOException unreadable) {
-            log.warn("a question about {} cannot be read", kind.name(), unreadable);
+            log.warn("Failed to decode an inter-broker request of type {}", kind.name(), unreadable);
             message.reply(PeerMessages.answer(
                     kind,
                     Outcome.refused(
                             Reason.UNSUPPORTED_VERSION,
-                            "Node " + nodeId + " cannot read this question: " + unreadable.getMessage())));
+                            "Broker " + nodeId + " cannot decode the request: " + unreadable.getMessage())));
         }
     }
 
@@ -123,13 +123,14 @@ public final class EventBusPeerCalls implements PeerCalls {
         Function<Q, Future<Outcome<R>>> answerer = (Function<Q, Future<Outcome<R>>>) answerers.get(kind.name());
         if (answerer == null) {
             return Future.succeededFuture(Outcome.refused(
-                    Reason.NODE_NOT_AVAILABLE, "Node " + nodeId + " does not answer about " + kind.name() + " yet."));
+                    Reason.NODE_NOT_AVAILABLE,
+                    "Broker " + nodeId + " is not yet serving " + kind.name() + " requests."));
         }
         return Future.succeededFuture(question).compose(answerer).recover(broken -> {
-            log.error("Node {} failed on a question about {}", nodeId, kind.name(), broken);
+            log.error("Broker {} failed to handle an inter-broker request of type {}", nodeId, kind.name(), broken);
             return Future.succeededFuture(Outcome.refused(
                     Reason.UNKNOWN_SERVER_ERROR,
-                    "Node " + nodeId + " failed on a question about " + kind.name() + ": its log has the details"));
+                    "Broker " + nodeId + " failed to handle the " + kind.name() + " request; see its log for details"));
         });
     }
 

@@ -40,7 +40,7 @@ final class PeerLane {
 
         /** The node is gone, silent, or not understood. */
         void endUnanswered(String why) {
-            end(Outcome.refused(Reason.NODE_NOT_AVAILABLE, "Node " + nodeId + " " + why + "."));
+            end(Outcome.refused(Reason.NODE_NOT_AVAILABLE, "Broker " + nodeId + " " + why + "."));
         }
     }
 
@@ -50,7 +50,7 @@ final class PeerLane {
             count.decrementAndGet();
             promise.complete(Outcome.refused(
                     Reason.THROTTLED,
-                    MAX_CALLS + " calls to node " + nodeId + " are under way: ask again when it has answered some"));
+                    MAX_CALLS + " requests to broker " + nodeId + " are already in flight; retry later"));
             return Optional.empty();
         }
         Call<R> call = new Call<>(promise);
@@ -60,6 +60,6 @@ final class PeerLane {
 
     /** The node is gone: nothing that is under way will be answered. */
     void lost() {
-        underWay.forEach(call -> call.endUnanswered("left the cluster before it answered"));
+        underWay.forEach(call -> call.endUnanswered("left the cluster before it responded"));
     }
 }

@@ -67,7 +67,7 @@ final class PeerMessages {
         DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes.getBytes()));
         int version = in.readByte();
         if (version != kind.version()) {
-            throw new IOException("version " + version + " of " + kind.name() + " is not known");
+            throw new IOException("version " + version + " of " + kind.name() + " is not supported");
         }
         return in;
     }
@@ -81,7 +81,7 @@ final class PeerMessages {
         try {
             writing.into(new DataOutputStream(bytes));
         } catch (IOException impossible) {
-            throw new UncheckedIOException("memory refuses bytes", impossible);
+            throw new UncheckedIOException("writing to memory failed", impossible);
         }
         return Buffer.buffer(bytes.toByteArray());
     }

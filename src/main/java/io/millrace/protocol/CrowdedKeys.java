@@ -133,7 +133,7 @@ final class CrowdedKeys {
     private void walkArray(Type array, Type element) {
         int count = array instanceof CompactArrayOf ? ByteUtils.readUnsignedVarint(buffer) - 1 : buffer.getInt();
         if (count > buffer.remaining()) {
-            throw new MalformedRequestException("an array claims " + count + " elements");
+            throw new MalformedRequestException("an array has an invalid length of " + count + " elements");
         }
         boolean hashed = count > HARMLESS_COUNT && (element instanceof Schema || TEXT.contains(element));
         int[] hashes = new int[hashed ? count : 0];
@@ -227,7 +227,7 @@ final class CrowdedKeys {
 
     private int checked(int sizeBytes) {
         if (sizeBytes < 0 || sizeBytes > buffer.remaining()) {
-            throw new MalformedRequestException("a field of " + sizeBytes + " bytes does not fit");
+            throw new MalformedRequestException("a field has an invalid size of " + sizeBytes + " bytes");
         }
         return sizeBytes;
     }

@@ -101,10 +101,10 @@ public final class FrameAssembler {
         }
         int length = nextLength();
         if (length >>> 16 == TLS_HANDSHAKE) {
-            return Optional.of("it speaks TLS, and this listener speaks plain text");
+            return Optional.of("the client uses TLS, but this listener expects plaintext");
         }
         if (length < 0) {
-            return Optional.of("a frame length of " + length + " is negative");
+            return Optional.of("the frame length " + length + " is negative");
         }
         return length > maxFrameBytes
                 ? Optional.of(
@@ -119,7 +119,7 @@ public final class FrameAssembler {
 
     /** The next frame without its length field; the caller releases it. */
     public ByteBuf takeFrame() {
-        Invariants.check(hasFrame(), "no whole frame among %d bytes", pendingBytes());
+        Invariants.check(hasFrame(), "no complete frame in %d bytes", pendingBytes());
         ByteBuf source = held();
         int length = source.readInt();
         int frameBytes = length + LENGTH_BYTES;

@@ -42,7 +42,7 @@ public final class RequestDecoder {
         short id = frame.getShort(frame.readerIndex());
         short version = frame.getShort(frame.readerIndex() + 2);
         if (!ApiKeys.hasId(id)) {
-            return new Refused("API key " + id + " is unknown");
+            return new Refused("unknown API key " + id);
         }
         ApiKeys key = ApiKeys.forId(id);
         boolean supported = versions.supports(key, version);
@@ -70,7 +70,7 @@ public final class RequestDecoder {
                 ApiKeys.hasId(apiKey)
                         ? "the " + ApiKeys.forId(apiKey) + " request of " + length + " bytes is larger than "
                                 + MAX_BYTES_WITHOUT_RECORDS + " bytes"
-                        : "API key " + apiKey + " is unknown");
+                        : "unknown API key " + apiKey);
     }
 
     /** Whether the request keeps pointing into its frame although it has no records, as JoinGroup does. */
@@ -81,7 +81,7 @@ public final class RequestDecoder {
 
     private static String reason(RuntimeException malformed) {
         if (malformed instanceof BufferUnderflowException) {
-            return "it ends inside a field";
+            return "it is truncated in the middle of a field";
         }
         String message = malformed.getMessage();
         return message == null ? malformed.toString() : message;

@@ -38,18 +38,19 @@ public record QuotaChange(List<Name> names, List<Wish> wishes) {
 
     private Optional<String> complaintAboutNames() {
         if (names.isEmpty()) {
-            return Optional.of("A quota is of a user, a client-id, both, or an ip; none is named.");
+            return Optional.of("The quota entity is empty. Specify a user, a client-id, both, or an ip.");
         }
         Set<String> seen = new HashSet<>();
         for (Name part : names) {
             if (QuotaSubject.named(part.subject()).isEmpty()) {
-                return Optional.of("There are no quotas of '" + part.subject() + "', only of user, client-id and ip.");
+                return Optional.of("Unsupported quota entity type '" + part.subject()
+                        + "'. The supported types are user, client-id and ip.");
             }
             if (!seen.add(part.subject())) {
-                return Optional.of("'" + part.subject() + "' is named twice.");
+                return Optional.of("Entity type '" + part.subject() + "' is specified more than once.");
             }
             if (part.name().filter(String::isEmpty).isPresent()) {
-                return Optional.of("The name of the " + part.subject() + " is empty.");
+                return Optional.of("The " + part.subject() + " name must not be empty.");
             }
             if (part.subject().equals(QuotaSubject.IP.word())
                     && part.name().filter(name -> IpAddress.of(name).isEmpty()).isPresent()) {
@@ -57,7 +58,7 @@ public record QuotaChange(List<Name> names, List<Wish> wishes) {
             }
         }
         return seen.size() > 1 && isOfAddress()
-                ? Optional.of("Quotas of an ip are not of a user or client-id as well.")
+                ? Optional.of("The ip entity type cannot be combined with user or client-id.")
                 : Optional.empty();
     }
 
@@ -66,18 +67,18 @@ public record QuotaChange(List<Name> names, List<Wish> wishes) {
         for (Wish wish : wishes) {
             Optional<QuotaKind> kind = QuotaKind.named(wish.kind());
             if (kind.isEmpty() || kind.get().isOfAddresses() != isOfAddress()) {
-                return Optional.of(
-                        "'" + wish.kind() + "' is no quota of " + names.get(0).subject() + ".");
+                return Optional.of("'" + wish.kind() + "' is not a valid quota for entity type "
+                        + names.get(0).subject() + ".");
             }
             if (!seen.add(wish.kind())) {
-                return Optional.of("'" + wish.kind() + "' is given twice.");
+                return Optional.of("Quota '" + wish.kind() + "' is specified more than once.");
             }
             double rate = wish.rate().orElse(1.0);
             if (!(rate > 0) || Double.isInfinite(rate)) {
                 return Optional.of(wish.kind() + " must be greater than 0, not " + rate + ".");
             }
             if (kind.get().isWhole() && rate != Math.rint(rate)) {
-                return Optional.of(wish.kind() + " must be a whole number, not " + rate + ".");
+                return Optional.of(wish.kind() + " must be an integer, not " + rate + ".");
             }
         }
         return Optional.empty();

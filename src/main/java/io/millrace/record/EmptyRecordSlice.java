@@ -22,7 +22,7 @@ final class EmptyRecordSlice implements RecordSlice {
 
     @Override
     public FileChannel channel() {
-        throw new IllegalStateException("no bytes are in no file");
+        throw new IllegalStateException("an empty slice has no file");
     }
 
     @Override

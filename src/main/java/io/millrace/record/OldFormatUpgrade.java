@@ -83,7 +83,7 @@ public final class OldFormatUpgrade {
 
     private static long follow(OldRecordReader reader, long next) throws CorruptRecordException {
         if (reader.offset() < next) {
-            throw new CorruptRecordException("offset " + reader.offset() + " stands where " + next + " is due");
+            throw new CorruptRecordException("found offset " + reader.offset() + ", expected " + next);
         }
         return reader.offset() + 1;
     }

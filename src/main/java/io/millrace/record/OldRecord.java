@@ -23,10 +23,10 @@ record OldRecord(
         int magic = source.get();
         int attributes = source.get();
         if (magic != 0 && magic != 1) {
-            throw new CorruptRecordException("a record of an old format has magic " + magic);
+            throw new CorruptRecordException("a legacy record has invalid magic " + magic);
         }
         if (magic == 1 && source.remaining() < Long.BYTES) {
-            throw new CorruptRecordException("a record is too short for its timestamp");
+            throw new CorruptRecordException("a record is too short to contain a timestamp");
         }
         long timestampMs = magic == 1 ? source.getLong() : RecordBatch.NO_TIMESTAMP;
         return new OldRecord(offset, magic, attributes, timestampMs, field(source), field(source));
@@ -35,7 +35,7 @@ record OldRecord(
     private static @Nullable ByteBuffer field(ByteBuffer source) throws CorruptRecordException {
         int length = source.remaining() < Integer.BYTES ? Integer.MIN_VALUE : source.getInt();
         if (length < -1 || length > source.remaining()) {
-            throw new CorruptRecordException("a record has a field of length " + length);
+            throw new CorruptRecordException("a record has a field with invalid length " + length);
         }
         if (length < 0) {
             return null;

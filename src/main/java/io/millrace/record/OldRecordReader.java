@@ -79,14 +79,15 @@ public final class OldRecordReader implements AutoCloseable {
                 bytes.getLong(bytes.position()),
                 bytes.slice(bytes.position() + OVERHEAD_BYTES, bytes.remaining() - OVERHEAD_BYTES));
         Compression compression = Compression.ofId(entry.compressionId())
-                .orElseThrow(() -> new CorruptRecordException("no codec has the number " + entry.compressionId()));
+                .orElseThrow(() -> new CorruptRecordException("unknown compression type ID " + entry.compressionId()));
         if (compression == Compression.NONE) {
             return new OldRecordReader(entry, compression, 0, null);
         }
         long baseOffset =
                 entry.magic() == 0 || entry.offset() == 0 ? 0 : entry.offset() - lastWithin(entry, compression);
         if (baseOffset < 0) {
-            throw new CorruptRecordException("compressed records end behind their entry's offset " + entry.offset());
+            throw new CorruptRecordException(
+                    "the compressed records extend past their wrapper record's offset " + entry.offset());
         }
         return new OldRecordReader(entry, compression, baseOffset, unfold(entry, compression));
     }
@@ -99,7 +100,7 @@ public final class OldRecordReader implements AutoCloseable {
             }
         }
         if (last < 0) {
-            throw new CorruptRecordException("there are no records in a compressed entry");
+            throw new CorruptRecordException("a compressed wrapper record contains no records");
         }
         return last;
     }
@@ -107,13 +108,13 @@ public final class OldRecordReader implements AutoCloseable {
     private static DataInputStream unfold(OldRecord entry, Compression compression) throws CorruptRecordException {
         ByteBuffer value = entry.value();
         if (value == null) {
-            throw new CorruptRecordException("a compressed entry has no value");
+            throw new CorruptRecordException("a compressed wrapper record has a null value");
         }
         ByteBuffer records = compression == Compression.LZ4 && entry.magic() == 0 ? withTrueChecksum(value) : value;
         try {
             return new DataInputStream(compression.decompress(records.duplicate()));
         } catch (IOException badFrame) {
-            throw new CorruptRecordException(compression + " records: " + badFrame, badFrame);
+            throw new CorruptRecordException("cannot decompress " + compression + " records: " + badFrame, badFrame);
         }
     }
 
@@ -125,7 +126,7 @@ public final class OldRecordReader implements AutoCloseable {
             Lz4Codec.correctHeader(copy, LZ4_FLAGS_AT);
             return copy;
         } catch (IndexOutOfBoundsException tooShort) {
-            throw new CorruptRecordException("LZ4 records end within the header of their frame", tooShort);
+            throw new CorruptRecordException("the LZ4 frame header is truncated", tooShort);
         }
     }
 
@@ -153,26 +154,26 @@ public final class OldRecordReader implements AutoCloseable {
             ByteBuffer overhead = ByteBuffer.wrap(head);
             int sizeBytes = overhead.getInt(SIZE_AT);
             if (sizeBytes < MIN_SIZE_BYTES || sizeBytes > RecordReader.MAX_RECORD_BYTES) {
-                throw new CorruptRecordException("a compressed record claims " + sizeBytes + " bytes");
+                throw new CorruptRecordException("a compressed record has an invalid size of " + sizeBytes + " bytes");
             }
             byte[] record = source.readNBytes(sizeBytes);
             if (record.length < sizeBytes) {
-                throw new EOFException("cut short");
+                throw new EOFException("unexpected end of data");
             }
             OldRecord found = OldRecord.parse(overhead.getLong(0), ByteBuffer.wrap(record));
             if (found.compressionId() != Compression.NONE.id()) {
-                throw new CorruptRecordException("there are compressed records within compressed records");
+                throw new CorruptRecordException("nested compression is not allowed");
             }
             return found;
         } catch (IOException badFrame) {
-            throw new CorruptRecordException("compressed records: " + badFrame, badFrame);
+            throw new CorruptRecordException("cannot decompress records: " + badFrame, badFrame);
         }
     }
 
     private OldRecord current() {
         OldRecord record = current;
         if (record == null) {
-            throw new IllegalStateException("there is no record before next()");
+            throw new IllegalStateException("next() has not been called");
         }
         return record;
     }
@@ -216,7 +217,7 @@ public final class OldRecordReader implements AutoCloseable {
                 inner.close();
             }
         } catch (IOException impossible) {
-            throw new IllegalStateException("closing a reader of memory failed", impossible);
+            throw new IllegalStateException("closing an in-memory reader failed", impossible);
         }
     }
 }

@@ -139,7 +139,7 @@ public final class RecordBatchBuilder {
 
     /** Stores the delete horizon (KIP-534) in the base timestamp field. */
     public RecordBatchBuilder deleteHorizon(long horizonMs) {
-        Invariants.check(recordCount == 0, "the delete horizon comes before the records");
+        Invariants.check(recordCount == 0, "the delete horizon must be set before records are added");
         deleteHorizonSet = true;
         baseTimestampSet = true;
         baseTimestampMs = horizonMs;

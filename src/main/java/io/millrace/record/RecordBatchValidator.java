@@ -103,8 +103,8 @@ public final class RecordBatchValidator {
             if (batch.baseOffset() < nextOffset || batch.lastOffsetDelta() < 0) {
                 return Outcome.refused(
                         Refusal.Reason.CORRUPT_MESSAGE,
-                        "a batch from the leader begins at offset " + batch.baseOffset() + " and ends at "
-                                + batch.lastOffset() + ", behind one that ends at " + (nextOffset - 1));
+                        "a batch from the leader has invalid offsets " + batch.baseOffset() + " to "
+                                + batch.lastOffset() + "; the previous batch ends at offset " + (nextOffset - 1));
             }
             nextOffset = batch.nextOffset();
             position += batch.sizeBytes();
@@ -124,12 +124,14 @@ public final class RecordBatchValidator {
         if (batch.magic() != RecordBatch.MAGIC) {
             return refusal(
                     Refusal.Reason.INVALID_RECORD,
-                    "a record batch has the format " + batch.magic() + "; only 2 is accepted, from clients since 0.11");
+                    "a record batch has magic " + batch.magic()
+                            + ", but only magic 2 is supported (clients of version 0.11 or later)");
         }
         if (batch.sizeBytes() < RecordBatch.HEADER_BYTES || batch.sizeBytes() > available) {
             return refusal(
                     Refusal.Reason.CORRUPT_MESSAGE,
-                    "a record batch says it has " + batch.sizeBytes() + " bytes, where " + available + " are");
+                    "a record batch declares a size of " + batch.sizeBytes() + " bytes, but " + available
+                            + " bytes are available");
         }
         return batch.crcIsValid()
                 ? null
@@ -153,7 +155,7 @@ public final class RecordBatchValidator {
                 ? null
                 : refusal(
                         Refusal.Reason.INVALID_RECORD,
-                        "a produce request must bring exactly one record batch for a partition");
+                        "a produce request must contain exactly one record batch per partition");
     }
 
     private static Refusal tooLarge(int sizeBytes, Rules rules) {
@@ -166,32 +168,33 @@ public final class RecordBatchValidator {
         if (batch.recordCount() <= 0 || batch.lastOffsetDelta() != batch.recordCount() - 1) {
             return refusal(
                     Refusal.Reason.INVALID_RECORD,
-                    "a record batch has " + batch.recordCount() + " records and the last offset delta "
-                            + batch.lastOffsetDelta());
+                    "a record batch has " + batch.recordCount()
+                            + " records, which is inconsistent with its last offset delta " + batch.lastOffsetDelta());
         }
         return Compression.ofId(batch.compressionId()).isPresent()
                 ? null
                 : refusal(
                         Refusal.Reason.UNSUPPORTED_COMPRESSION_TYPE,
-                        "a record batch names the codec " + batch.compressionId() + ", which does not exist");
+                        "a record batch has unknown compression type ID " + batch.compressionId());
     }
 
     private @Nullable Refusal checkClientHeader() {
         if (batch.baseOffset() != 0) {
             return refusal(
                     Refusal.Reason.INVALID_RECORD,
-                    "a record batch from a client begins at offset " + batch.baseOffset() + " instead of 0");
+                    "a record batch from a client must have base offset 0, but has " + batch.baseOffset());
         }
         if (batch.isControl()) {
-            return refusal(Refusal.Reason.INVALID_RECORD, "clients may not write control records");
+            return refusal(Refusal.Reason.INVALID_RECORD, "clients are not allowed to write control records");
         }
         if (batch.hasProducerId() && batch.baseSequence() < 0) {
             return refusal(
                     Refusal.Reason.INVALID_RECORD,
-                    "a record batch of producer " + batch.producerId() + " has the sequence " + batch.baseSequence());
+                    "a record batch from producer " + batch.producerId() + " has invalid sequence number "
+                            + batch.baseSequence());
         }
         if (batch.isTransactional() && !batch.hasProducerId()) {
-            return refusal(Refusal.Reason.INVALID_RECORD, "a record batch is transactional and names no producer");
+            return refusal(Refusal.Reason.INVALID_RECORD, "a transactional record batch has no producer ID");
         }
         return checkOffsets();
     }
@@ -235,7 +238,7 @@ public final class RecordBatchValidator {
                 if (delta != expected) {
                     return Outcome.refused(
                             Refusal.Reason.INVALID_RECORD,
-                            "record " + expected + " of a batch has the offset delta " + delta);
+                            "record " + expected + " of the batch has invalid offset delta " + delta);
                 }
                 checkRecord(reader, expected++, rules, nowMs, faults);
                 maxTimestampMs = Math.max(maxTimestampMs, reader.timestampMs());
@@ -271,7 +274,7 @@ public final class RecordBatchValidator {
 
     private static void checkRecord(RecordReader record, int index, Rules rules, long nowMs, RecordFaults faults) {
         if (rules.compacted && record.key() == null) {
-            faults.add(index, Refusal.Reason.INVALID_RECORD, "has no key, which a compacted topic needs");
+            faults.add(index, Refusal.Reason.INVALID_RECORD, "has no key, but a compacted topic requires one");
         } else if (!rules.logAppendTime) {
             timestampFault(record.timestampMs(), rules, nowMs)
                     .ifPresent(fault -> faults.add(index, Refusal.Reason.INVALID_TIMESTAMP, fault));
@@ -285,9 +288,9 @@ public final class RecordBatchValidator {
         boolean tooOld = nowMs - timestampMs > rules.timestampBeforeMaxMs;
         boolean tooYoung = timestampMs - nowMs > rules.timestampAfterMaxMs;
         return tooOld || tooYoung
-                ? Optional.of("has the timestamp " + timestampMs + ", too far " + (tooOld ? "before" : "after")
-                        + " the broker's clock at " + nowMs + "; allowed are " + rules.timestampBeforeMaxMs
-                        + " ms before and " + rules.timestampAfterMaxMs + " ms after")
+                ? Optional.of("has timestamp " + timestampMs + ", which is too far " + (tooOld ? "before" : "after")
+                        + " the broker time " + nowMs + "; the allowed range is " + rules.timestampBeforeMaxMs
+                        + " ms before to " + rules.timestampAfterMaxMs + " ms after")
                 : Optional.empty();
     }
 

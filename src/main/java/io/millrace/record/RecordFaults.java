@@ -38,7 +38,7 @@ final class RecordFaults {
         }
         List<String> shown =
                 faults.stream().limit(MAX_SHOWN).map(RecordFault::message).toList();
-        String more = count > MAX_SHOWN ? ", and " + (count - MAX_SHOWN) + " more such records" : "";
+        String more = count > MAX_SHOWN ? ", and " + (count - MAX_SHOWN) + " more invalid records" : "";
         return Optional.of(new Refusal(reason, String.join("; ", shown) + more, faults));
     }
 }

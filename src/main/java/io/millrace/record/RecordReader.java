@@ -73,12 +73,12 @@ public final class RecordReader implements AutoCloseable {
         int from = batch.start() + RecordBatch.HEADER_BYTES;
         int to = batch.start() + batch.sizeBytes();
         if (to < from || to > batch.buffer().capacity()) {
-            throw new CorruptRecordException("a batch of " + batch.sizeBytes() + " bytes does not fit its buffer");
+            throw new CorruptRecordException("a batch of " + batch.sizeBytes() + " bytes does not fit in its buffer");
         }
         ByteBuffer records = batch.buffer().duplicate();
         records.clear().position(from).limit(to);
         Compression compression = Compression.ofId(batch.compressionId())
-                .orElseThrow(() -> new CorruptRecordException("no codec has the number " + batch.compressionId()));
+                .orElseThrow(() -> new CorruptRecordException("unknown compression type ID " + batch.compressionId()));
         if (compression == Compression.NONE || batch.recordCount() == 0) {
             return new RecordReader(batch, maxRecordBytes, null, records);
         }
@@ -90,7 +90,7 @@ public final class RecordReader implements AutoCloseable {
                     input,
                     ByteBuffer.allocate(FIRST_SCRATCH_BYTES).limit(0));
         } catch (IOException badFrame) {
-            throw new CorruptRecordException(compression + " records: " + badFrame, badFrame);
+            throw new CorruptRecordException("cannot decompress " + compression + " records: " + badFrame, badFrame);
         }
     }
 
@@ -109,7 +109,7 @@ public final class RecordReader implements AutoCloseable {
             bytes.position(recordEnd);
             int length = Varint.readInt(bytes);
             if (length < 0 || length > bytes.remaining()) {
-                throw new CorruptRecordException("record " + recordsRead + " has the length " + length);
+                throw new CorruptRecordException("record " + recordsRead + " has invalid length " + length);
             }
             recordEnd = bytes.position() + length;
         } else {
@@ -123,10 +123,11 @@ public final class RecordReader implements AutoCloseable {
     private void requireNothingLeft() throws CorruptRecordException {
         try {
             if (input == null ? recordEnd < bytes.limit() : input.read() >= 0) {
-                throw new CorruptRecordException("bytes are left behind the last of " + recordCount + " records");
+                throw new CorruptRecordException(
+                        "the batch has trailing bytes after the last of its " + recordCount + " records");
             }
         } catch (IOException badFrame) {
-            throw new CorruptRecordException("compressed records: " + badFrame, badFrame);
+            throw new CorruptRecordException("cannot decompress records: " + badFrame, badFrame);
         }
     }
 
@@ -134,12 +135,12 @@ public final class RecordReader implements AutoCloseable {
         try {
             int length = Varint.readInt(source);
             if (length < 0) {
-                throw new CorruptRecordException("record " + recordsRead + " has the length " + length);
+                throw new CorruptRecordException("record " + recordsRead + " has invalid length " + length);
             }
             if (length > maxRecordBytes) {
-                throw new CorruptRecordException("record " + recordsRead + " unfolds to " + length
-                        + " bytes; allowed are " + maxRecordBytes
-                        + " (max.decompressed.message.bytes, or an eighth of the heap)");
+                throw new CorruptRecordException(
+                        "record " + recordsRead + " decompresses to " + length + " bytes, but the limit is "
+                                + maxRecordBytes + " (max.decompressed.message.bytes, or 1/8 of the heap)");
             }
             int filled = 0;
             while (filled < length) {
@@ -150,7 +151,7 @@ public final class RecordReader implements AutoCloseable {
                 int count = source.read(
                         bytes.array(), bytes.arrayOffset() + filled, Math.min(length, bytes.capacity()) - filled);
                 if (count < 0) {
-                    throw new CorruptRecordException("record " + recordsRead + " is cut short");
+                    throw new CorruptRecordException("record " + recordsRead + " is truncated");
                 }
                 filled += count;
             }
@@ -180,7 +181,7 @@ public final class RecordReader implements AutoCloseable {
         hasValue = view(valueView);
         headersAt = bytes.position();
         if (headersAt >= recordEnd) {
-            throw new CorruptRecordException("record " + recordsRead + " is longer than its length");
+            throw new CorruptRecordException("record " + recordsRead + " exceeds its declared length");
         }
     }
 
@@ -188,7 +189,7 @@ public final class RecordReader implements AutoCloseable {
     private boolean view(ByteBuffer target) throws CorruptRecordException {
         int length = Varint.readInt(bytes);
         if (length < -1 || length > recordEnd - bytes.position()) {
-            throw new CorruptRecordException("record " + recordsRead + " has a field of length " + length);
+            throw new CorruptRecordException("record " + recordsRead + " has a field with invalid length " + length);
         }
         int fieldBytes = Math.max(length, 0);
         target.clear().position(bytes.position()).limit(bytes.position() + fieldBytes);
@@ -224,13 +225,13 @@ public final class RecordReader implements AutoCloseable {
         ByteBuffer source = encodedHeaders();
         int count = Varint.readInt(source);
         if (count < 0 || count > source.remaining()) {
-            throw new CorruptRecordException("record " + (recordsRead - 1) + " has " + count + " headers");
+            throw new CorruptRecordException("record " + (recordsRead - 1) + " has invalid header count " + count);
         }
         List<RecordHeader> headers = new ArrayList<>(Math.min(count, 16));
         for (int index = 0; index < count; index++) {
             ByteBuffer key = field(source);
             if (key == null) {
-                throw new CorruptRecordException("record " + (recordsRead - 1) + " has a header without a key");
+                throw new CorruptRecordException("record " + (recordsRead - 1) + " has a header with a null key");
             }
             headers.add(new RecordHeader(StandardCharsets.UTF_8.decode(key).toString(), field(source)));
         }
@@ -240,7 +241,7 @@ public final class RecordReader implements AutoCloseable {
     private static @Nullable ByteBuffer field(ByteBuffer source) throws CorruptRecordException {
         int length = Varint.readInt(source);
         if (length < -1 || length > source.remaining()) {
-            throw new CorruptRecordException("a header has a field of length " + length);
+            throw new CorruptRecordException("a header has a field with invalid length " + length);
         }
         if (length < 0) {
             return null;
@@ -258,7 +259,7 @@ public final class RecordReader implements AutoCloseable {
         try {
             input.close();
         } catch (IOException impossible) {
-            throw new IllegalStateException("closing a reader of memory failed", impossible);
+            throw new IllegalStateException("closing an in-memory reader failed", impossible);
         }
     }
 }

@@ -42,7 +42,8 @@ final class SnappyCodec {
         source.get(compressed);
         int plainBytes = Snappy.uncompressedLength(compressed, 0, compressedBytes);
         if (plainBytes < 0 || plainBytes > (long) MAX_EXPANSION * compressedBytes) {
-            throw new IOException("a Snappy block of " + compressedBytes + " bytes claims to unfold to " + plainBytes);
+            throw new IOException("a Snappy block of " + compressedBytes
+                    + " bytes declares an invalid uncompressed size of " + plainBytes);
         }
         byte[] plain = new byte[plainBytes];
         Snappy.uncompress(compressed, 0, compressedBytes, plain, 0);
@@ -66,7 +67,7 @@ final class SnappyCodec {
                 }
                 int length = source.remaining() < Integer.BYTES ? -1 : source.getInt();
                 if (length < 0 || length > source.remaining()) {
-                    throw new IOException("a Snappy chunk is cut short");
+                    throw new IOException("a Snappy chunk is truncated");
                 }
                 chunk = uncompress(source, length);
                 next = 0;

@@ -41,7 +41,7 @@ final class Varint {
         long zigzag = 0;
         for (int count = 0; count < maxBytes; count++) {
             if (!source.hasRemaining()) {
-                throw new CorruptRecordException("a record ends inside a number");
+                throw new CorruptRecordException("a record is truncated in the middle of a varint");
             }
             byte next = source.get();
             zigzag |= (long) (next & 0x7f) << (7 * count);
@@ -49,7 +49,7 @@ final class Varint {
                 return (zigzag >>> 1) ^ -(zigzag & 1);
             }
         }
-        throw new CorruptRecordException("a number in a record has more than " + maxBytes + " bytes");
+        throw new CorruptRecordException("a varint in a record is longer than " + maxBytes + " bytes");
     }
 
     static int readInt(InputStream source) throws IOException, CorruptRecordException {
@@ -57,13 +57,13 @@ final class Varint {
         for (int count = 0; count < MAX_INT_BYTES; count++) {
             int next = source.read();
             if (next < 0) {
-                throw new EOFException("the records end inside a number");
+                throw new EOFException("the records are truncated in the middle of a varint");
             }
             zigzag |= (long) (next & 0x7f) << (7 * count);
             if ((next & 0x80) == 0) {
                 return (int) ((zigzag >>> 1) ^ -(zigzag & 1));
             }
         }
-        throw new CorruptRecordException("a number in a record has more than " + MAX_INT_BYTES + " bytes");
+        throw new CorruptRecordException("a varint in a record is longer than " + MAX_INT_BYTES + " bytes");
     }
 }

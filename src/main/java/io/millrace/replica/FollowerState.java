@@ -48,7 +48,7 @@ public final class FollowerState {
 
     /** Records were appended. */
     public void onAppended(long newLogEnd) {
-        Invariants.check(newLogEnd >= logEnd, "log end moves back from %d to %d", logEnd, newLogEnd);
+        Invariants.check(newLogEnd >= logEnd, "log end offset decreased from %d to %d", logEnd, newLogEnd);
         logEnd = newLogEnd;
     }
 

@@ -48,7 +48,7 @@ final class InSyncReplicas {
     InSyncReplicas(TopicId topicId, PartitionRegistration registration, long nowMs) {
         Invariants.check(
                 registration.isr().contains(registration.leader()),
-                "leader %d is not in its own in-sync set",
+                "leader %d is not in its own ISR",
                 registration.leader());
         this.topicId = topicId;
         this.registration = registration;

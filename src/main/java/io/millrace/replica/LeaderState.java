@@ -89,8 +89,8 @@ public final class LeaderState {
         }
         return Optional.of(new Refusal(
                 Refusal.Reason.NOT_ENOUGH_REPLICAS,
-                "acks=all needs " + required + " in-sync replicas (min.insync.replicas) and there are " + inSync.count()
-                        + ": start more replicas or lower min.insync.replicas"));
+                "acks=all requires " + required + " in-sync replicas (min.insync.replicas), but the ISR has "
+                        + inSync.count() + "; start more replicas or lower min.insync.replicas"));
     }
 
     /** Refuses to acknowledge what was written when there were enough replicas in sync, and is committed by too few. */
@@ -101,8 +101,9 @@ public final class LeaderState {
         }
         return Optional.of(new Refusal(
                 Refusal.Reason.NOT_ENOUGH_REPLICAS_AFTER_APPEND,
-                "written, but only " + inSync.count() + " replicas are in sync now and min.insync.replicas is "
-                        + required + ": the record may be lost with them; send again"));
+                "the records were written, but the ISR has shrunk to " + inSync.count()
+                        + " replicas and min.insync.replicas is " + required
+                        + "; the records are lost if those replicas fail, so retry the request"));
     }
 
     /**

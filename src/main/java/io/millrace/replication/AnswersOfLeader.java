@@ -99,7 +99,7 @@ final class AnswersOfLeader {
         if (done.succeeded() && done.result() instanceof Outcome.Done<Boolean> applied) {
             if (partition.failing(false)) {
                 log.info(
-                        "{} can be copied from node {} again",
+                        "{}: resumed replication from broker {}",
                         partition.hosted().topicPartition(),
                         leaderId);
             }
@@ -110,7 +110,7 @@ final class AnswersOfLeader {
                     : String.valueOf(done.cause());
             if (partition.failing(true)) {
                 log.warn(
-                        "{} cannot be copied from node {}, tried again every {} ms: {}",
+                        "{}: failed to replicate from broker {}, retrying every {} ms: {}",
                         partition.hosted().topicPartition(),
                         leaderId,
                         FAILED_REST_MS,

@@ -29,13 +29,13 @@ public final class ReceivedMessage {
 
     /** One more looks into it. */
     void hold() {
-        Invariants.check(holders > 0, "the message was given back");
+        Invariants.check(holders > 0, "the message was already released");
         holders++;
     }
 
     /** One looks into it no more. */
     public void release() {
-        Invariants.check(holders > 0, "the message was given back");
+        Invariants.check(holders > 0, "the message was already released");
         holders--;
         if (holders == 0) {
             giveBack.run();

@@ -71,7 +71,7 @@ public final class ReplicaFetchServer {
         context.runOnContext(ignored -> {
             FollowerSession session = sessions.remove(nodeId);
             if (session != null) {
-                log.info("node {} left the cluster, its fetch stream ends", nodeId);
+                log.info("Closing the fetch session of broker {}, which left the cluster", nodeId);
                 session.close();
             }
             directory.all().forEach(hosted -> hosted.onFollowerLost(nodeId));
@@ -90,7 +90,7 @@ public final class ReplicaFetchServer {
             verticles.wakeOwners();
             return reply;
         } catch (UnreadableMessage unreadable) {
-            log.warn("A fetch request of a replica was refused: {}", unreadable.getMessage());
+            log.warn("Rejected a replica fetch request: {}", unreadable.getMessage());
             return Future.failedFuture(unreadable);
         }
     }
@@ -104,7 +104,7 @@ public final class ReplicaFetchServer {
             if (session != null) {
                 session.close();
             }
-            log.info("node {} begins a fetch stream", request.followerId());
+            log.info("Broker {} started a fetch session", request.followerId());
             session = new FollowerSession(request, vertx, context, directory, coldReads, clock, throttle);
             sessions.put(request.followerId(), session);
         }

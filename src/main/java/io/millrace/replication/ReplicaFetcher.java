@@ -134,7 +134,7 @@ final class ReplicaFetcher {
         try {
             Optional<List<PartitionAnswer>> said = ReplicaMessages.decodeReply(message.bytes());
             if (said.isEmpty()) {
-                restart("it does not know this stream");
+                restart("the leader does not recognize the session");
                 return;
             }
             works();
@@ -151,7 +151,7 @@ final class ReplicaFetcher {
     private void works() {
         if (failing) {
             failing = false;
-            log.info("node {} answers again", leaderId);
+            log.info("Broker {} is responding to fetch requests again", leaderId);
         }
     }
 
@@ -159,7 +159,7 @@ final class ReplicaFetcher {
     private void restart(String why) {
         if (!failing) {
             failing = true;
-            log.warn("the fetch stream from node {} is begun anew: {}", leaderId, why);
+            log.warn("Restarting the fetch session with broker {}: {}", leaderId, why);
         }
         sessionId++;
         sequence = 0;
@@ -176,7 +176,7 @@ final class ReplicaFetcher {
 
     /** The leader's node left the cluster: nothing is waited for any more. */
     void lost() {
-        restart("node " + leaderId + " left the cluster");
+        restart("broker " + leaderId + " left the cluster");
         transport.disconnect(leaderId);
     }
 

@@ -99,7 +99,7 @@ final class ReplicaMessages {
             }
             return new ReplicaFetchRequest(followerId, brokerEpoch, sessionId, sequence, maxBytes, maxWaitMs, fetches);
         } catch (BufferUnderflowException cut) {
-            throw new UnreadableMessage("a fetch request of a replica ends in the middle");
+            throw new UnreadableMessage("a replica fetch request is truncated");
         }
     }
 
@@ -177,7 +177,7 @@ final class ReplicaMessages {
             }
             return known ? Optional.of(answers) : Optional.empty();
         } catch (BufferUnderflowException cut) {
-            throw new UnreadableMessage("a reply to the fetch of a replica ends in the middle");
+            throw new UnreadableMessage("a replica fetch response is truncated");
         }
     }
 
@@ -190,14 +190,14 @@ final class ReplicaMessages {
             case DIVERGING -> Optional.of(new LeaderAnswer.Diverging(point, in.getInt(), in.getLong()));
             case OUT_OF_RANGE -> Optional.of(new LeaderAnswer.OutOfRange(point, in.getLong(), in.getLong()));
             case NOT_LEADING -> Optional.empty();
-            default -> throw new UnreadableMessage("a leader's answer has the unknown kind " + kind);
+            default -> throw new UnreadableMessage("a replica fetch response has unknown type " + kind);
         };
     }
 
     private static ByteBuffer records(ByteBuffer in, int length) throws UnreadableMessage {
         if (length < 0 || length > in.remaining()) {
-            throw new UnreadableMessage("a leader's answer says " + length + " bytes of records come, and "
-                    + in.remaining() + " are there");
+            throw new UnreadableMessage("a replica fetch response declares " + length + " bytes of records, but "
+                    + in.remaining() + " bytes remain");
         }
         ByteBuffer records = in.slice(in.position(), length);
         in.position(in.position() + length);
@@ -209,8 +209,9 @@ final class ReplicaMessages {
     private static void checkVersion(ByteBuffer in) throws UnreadableMessage {
         byte version = in.get();
         if (version != VERSION) {
-            throw new UnreadableMessage("a message between replicas has version " + version + ", this node speaks "
-                    + VERSION + ": run one version of Millrace on all nodes");
+            throw new UnreadableMessage(
+                    "a replication message has version " + version + ", but this broker supports version " + VERSION
+                            + "; run the same version of Millrace on all brokers");
         }
     }
 
@@ -219,7 +220,7 @@ final class ReplicaMessages {
         int count = in.getInt();
         if (count < 0 || (long) count * leastBytes > in.remaining()) {
             throw new UnreadableMessage(
-                    "a message between replicas says it has " + count + " parts in " + in.remaining() + " bytes");
+                    "a replication message declares " + count + " entries, but " + in.remaining() + " bytes remain");
         }
         return count;
     }

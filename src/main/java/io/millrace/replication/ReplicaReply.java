@@ -125,7 +125,7 @@ final class ReplicaReply {
             return slice instanceof Outcome.Done<RecordSlice> done ? Optional.of(done.value()) : Optional.empty();
         } catch (IOException failure) {
             log.warn(
-                    "{} cannot be read at offset {} for a follower: {}",
+                    "{}: failed to read at offset {} for a follower: {}",
                     hosted.topicPartition(),
                     fetch.fetchOffset(),
                     failure.toString());
@@ -220,7 +220,7 @@ final class ReplicaReply {
             copy(slice, out.slice(out.position(), sizeBytes));
             out.position(out.position() + sizeBytes);
         } catch (IOException failure) {
-            log.warn("{} cannot be read for a follower: {}", found.hosted().topicPartition(), failure.toString());
+            log.warn("{}: failed to read for a follower: {}", found.hosted().topicPartition(), failure.toString());
             ReplicaMessages.put(out.position(head), found.fetch(), Optional.empty());
         }
     }
@@ -228,7 +228,7 @@ final class ReplicaReply {
     private static void copy(RecordSlice slice, ByteBuffer out) throws IOException {
         while (out.hasRemaining()) {
             if (slice.read(out, out.position()) <= 0) {
-                throw new IOException("the log ends in the middle of what was to be read");
+                throw new IOException("the log ends before the end of the requested range");
             }
         }
     }

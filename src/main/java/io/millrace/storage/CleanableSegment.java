@@ -91,7 +91,7 @@ public final class CleanableSegment {
         private static final long serialVersionUID = 1L;
 
         SegmentGone(java.nio.file.Path path) {
-            super(path + " was deleted while it was compacted");
+            super(path + " was deleted during compaction");
         }
     }
 }

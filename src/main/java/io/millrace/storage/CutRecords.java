@@ -48,14 +48,15 @@ final class CutRecords {
         String kept;
         try {
             copy(records, position + from, copy);
-            kept = "The sound ones from offset " + first + " on are kept in " + copy
-                    + ", which millrace dump-log reads; delete it when you need it no more";
+            kept = "The valid records starting at offset " + first + " were saved to " + copy
+                    + ". Read the file with 'millrace dump-log', and delete it when it is no longer needed";
         } catch (IOException failed) {
-            kept = "A copy of the sound ones from offset " + first + " on could not be kept: " + FileReasons.of(failed);
+            kept = "Failed to save the valid records starting at offset " + first + ": " + FileReasons.of(failed);
         }
         LOG.error(
-                "{}: the disk has damaged the batch at offset {}, and the log ends there now. What is cut off may have been acknowledged:"
-                        + " it is copied again from another replica, or lost where there is none. {}",
+                "{}: the batch at offset {} is corrupt on disk, and the log was truncated to that offset. The"
+                        + " truncated records may have been acknowledged. They are fetched again from another replica,"
+                        + " or are lost if there is none. {}",
                 partition,
                 offset,
                 kept);

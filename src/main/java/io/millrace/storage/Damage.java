@@ -21,15 +21,16 @@ public record Damage(Path file, int position, long offset, String reason, Option
     public String advice() {
         String goOn = behind.isPresent()
                 ? "at offset " + behind.getAsLong()
-                : "behind the damage, at the latest where the next file begins";
-        return "Restore the file from a backup while the node is stopped, or let readers go on " + goOn
-                + ". Deleting the records before that offset ends the damage, and gives up the sound ones in front of it too.";
+                : "after the corrupt records, at the start of the next segment at the latest";
+        return "Restore the file from a backup while the broker is stopped, or have consumers resume " + goOn
+                + ". Deleting the records before that offset removes the corruption, but also deletes the valid"
+                + " records that precede it.";
     }
 
     /** Describes the corruption as a sentence fragment. */
     public String sentence() {
-        String which = behind.isPresent() ? " to " + (behind.getAsLong() - 1) : " on";
-        return "the records from offset " + offset + which + ", at byte " + position + " of " + file + ", are damaged: "
+        String which = behind.isPresent() ? " to " + (behind.getAsLong() - 1) : " onward";
+        return "the records from offset " + offset + which + ", at byte " + position + " of " + file + ", are corrupt: "
                 + reason;
     }
 }

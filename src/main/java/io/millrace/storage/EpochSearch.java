@@ -37,7 +37,7 @@ final class EpochSearch {
             try {
                 fill(epochs, segment, end);
             } catch (DamagedBatchException damaged) {
-                LOG.warn("Leader epochs in a damaged segment are not known: {}", damaged.getMessage());
+                LOG.warn("Cannot determine the leader epochs in a corrupt segment: {}", damaged.getMessage());
             }
         }
     }

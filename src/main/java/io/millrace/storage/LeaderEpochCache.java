@@ -206,7 +206,7 @@ public final class LeaderEpochCache {
         try {
             replace(next);
         } catch (IOException full) { // The file keeps obsolete entries until it is rewritten or truncated at startup.
-            LOG.debug("{} still has the epochs of deleted records", file, full);
+            LOG.debug("{} still contains the leader epochs of deleted records", file, full);
             entries = next;
         }
     }

@@ -96,7 +96,7 @@ final class LogAppender {
         } catch (CorruptRecordException corrupt) {
             return refuse(
                     Refusal.Reason.CORRUPT_MESSAGE,
-                    "A batch for " + state.topicPartition() + " is damaged: " + corrupt.getMessage());
+                    "A batch for " + state.topicPartition() + " is corrupt: " + corrupt.getMessage());
         }
         long firstOffset = batch.wrap(bytes, bytes.position()).baseOffset();
         if (RollPolicy.due(
@@ -104,7 +104,8 @@ final class LogAppender {
             roller.roll(firstOffset, nextOffset - 1);
         }
         if (!RollPolicy.fits(state.segments().active(), nextOffset - 1)) {
-            return refuse(Refusal.Reason.INVALID_RECORD, "Batches span more than 2^31 offsets; send them one by one.");
+            return refuse(
+                    Refusal.Reason.INVALID_RECORD, "The batches span more than 2^31 offsets. Send them separately.");
         }
         if (skipsOffsets) {
             state.gaps().expect();
@@ -127,13 +128,13 @@ final class LogAppender {
         maxTimestampMs = RecordBatch.NO_TIMESTAMP;
         skipsOffsets = false;
         if (!bytes.hasRemaining()) {
-            return refuse(Refusal.Reason.INVALID_RECORD, "Nothing to append: not one whole batch was given.");
+            return refuse(Refusal.Reason.INVALID_RECORD, "Nothing to append: the data contains no complete batch.");
         }
         if (bytes.remaining() > state.config().segmentBytes()) {
             return refuse(
                     Refusal.Reason.RECORD_LIST_TOO_LARGE,
                     "An append of " + bytes.remaining() + " bytes to " + state.topicPartition()
-                            + " does not fit segment.bytes=" + state.config().segmentBytes() + ".");
+                            + " exceeds segment.bytes=" + state.config().segmentBytes() + ".");
         }
         for (int at = bytes.position(); at < bytes.limit(); at += batch.sizeBytes()) {
             batch.wrap(bytes, at);
@@ -155,9 +156,9 @@ final class LogAppender {
         if (batch.leaderEpoch() > leaderEpoch) {
             return refuse(
                     Refusal.Reason.CORRUPT_MESSAGE,
-                    "A replicated batch at offset " + batch.baseOffset() + " of epoch " + batch.leaderEpoch()
-                            + " cannot come from the leader of epoch " + leaderEpoch + " of " + state.topicPartition()
-                            + ".");
+                    "A replicated batch at offset " + batch.baseOffset() + " has leader epoch " + batch.leaderEpoch()
+                            + ", so it cannot come from the leader in epoch " + leaderEpoch + " of "
+                            + state.topicPartition() + ".");
         }
         if (batch.baseOffset() >= nextOffset) {
             skipsOffsets |= batch.baseOffset() > nextOffset;
@@ -165,8 +166,8 @@ final class LogAppender {
         }
         return refuse(
                 Refusal.Reason.OFFSET_OUT_OF_RANGE,
-                "A replicated batch at offset " + batch.baseOffset() + " is before the end " + nextOffset + " of "
-                        + state.topicPartition() + ".");
+                "A replicated batch at offset " + batch.baseOffset() + " is below the log end offset " + nextOffset
+                        + " of " + state.topicPartition() + ".");
     }
 
     private @Nullable AppendOutcome lead(int leaderEpoch, AppendOrigin origin)
@@ -207,7 +208,7 @@ final class LogAppender {
             }
         } catch (CorruptRecordException corrupt) {
             active.records().reject(corrupt);
-            throw new IOException("A control batch for " + state.topicPartition() + " is damaged", corrupt);
+            throw new IOException("A control batch for " + state.topicPartition() + " is corrupt", corrupt);
         } catch (IOException | RuntimeException failed) {
             active.records().reject(failed);
             throw failed;

@@ -127,10 +127,10 @@ public final class LogDamage {
         try {
             long present = Files.size(records.path());
             return present < records.sizeBytes()
-                    ? Optional.of("the file has " + present + " bytes of " + records.sizeBytes())
+                    ? Optional.of("the file has " + present + " bytes, expected " + records.sizeBytes())
                     : Optional.empty();
         } catch (NoSuchFileException gone) {
-            return Optional.of("the file is gone");
+            return Optional.of("the file is missing");
         }
     }
 

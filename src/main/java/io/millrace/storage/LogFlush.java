@@ -81,8 +81,8 @@ final class LogFlush implements FlushTicket {
             health.suspect(true);
             if (!again) {
                 LOG.warn(
-                        "{}: the disk under {} did not take offsets {} to {}; they stay unacknowledged and are written"
-                                + " again with the next flush. Cause: {}",
+                        "{}: fsync failed in {} for offsets {} to {}; they remain unacknowledged and will be"
+                                + " rewritten by the next flush. Cause: {}",
                         state.topicPartition(),
                         state.directory(),
                         from.offset(),
@@ -94,7 +94,7 @@ final class LogFlush implements FlushTicket {
         if (again) {
             health.suspect(false);
             LOG.info(
-                    "{}: the disk took offsets {} to {} after all",
+                    "{}: flushed offsets {} to {} after an earlier failure",
                     state.topicPartition(),
                     from.offset(),
                     end.offset());
@@ -128,7 +128,7 @@ final class LogFlush implements FlushTicket {
             try {
                 FileReplacement.force(LogFiles.of(state.directory(), next.baseOffset(), LogFiles.SNAPSHOT));
             } catch (NoSuchFileException removed) {
-                LOG.debug("{}: snapshot {} is gone already", state.topicPartition(), next.baseOffset(), removed);
+                LOG.debug("{}: snapshot {} was already deleted", state.topicPartition(), next.baseOffset(), removed);
             }
         }
     }
@@ -159,8 +159,8 @@ final class LogFlush implements FlushTicket {
         BatchCursor cursor = new BatchCursor(records, first, last, window);
         while (cursor.next()) {
             if (!cursor.crcIsValid()) {
-                throw new IOException("The bytes at " + cursor.position() + " of " + records.path()
-                        + " were lost by the disk before they were durable; restart the node to drop them");
+                throw new IOException("The data at byte " + cursor.position() + " of " + records.path()
+                        + " was lost before it was fsynced; restart the broker to truncate it");
             }
         }
         segment.failIfDamaged(cursor);

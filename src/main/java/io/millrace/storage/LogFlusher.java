@@ -109,8 +109,8 @@ final class LogFlusher {
         } catch (IOException failed) {
             if (!companionsFailed) {
                 LOG.warn(
-                        "{}: cannot write index entries or the producer snapshot in {}; a start after a crash will take"
-                                + " longer. Cause: {}",
+                        "{}: cannot write index entries or the producer snapshot in {}; recovery after a crash will"
+                                + " take longer. Cause: {}",
                         state.topicPartition(),
                         state.directory(),
                         failed.toString());

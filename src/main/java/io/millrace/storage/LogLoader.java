@@ -72,7 +72,8 @@ public final class LogLoader {
         long start = Math.max(checkpoints.logStartOffset(), segments.get(0).baseOffset());
         if (end < start) {
             LOG.warn(
-                    "{}: the log ends at offset {}, before its start {}; dropping what is left and going on at {}",
+                    "{}: the log end offset {} is below the log start offset {}; deleting the remaining segments"
+                            + " and continuing at offset {}",
                     topicPartition,
                     end,
                     start,
@@ -190,8 +191,8 @@ public final class LogLoader {
         segments.addAll(recovered.segments());
         if (recovered.nextOffset() < checkpoints.recoveryPoint()) {
             LOG.warn(
-                    "{}: the log ends at offset {} although offsets up to {} were on the disk; records were lost outside"
-                            + " of this program",
+                    "{}: the log ends at offset {}, but offsets up to {} had been fsynced; records were lost"
+                            + " outside of the broker",
                     topicPartition,
                     recovered.nextOffset(),
                     checkpoints.recoveryPoint());
@@ -221,7 +222,7 @@ public final class LogLoader {
         } catch (CheckpointFile.Damaged damaged) {
             LOG.atLevel(clean ? Level.WARN : Level.INFO)
                     .log(
-                            "{}: taking the leader epochs from the records, which loses nothing: {}",
+                            "{}: rebuilding the leader epoch checkpoint from the log, with no data loss: {}",
                             topicPartition,
                             damaged.getMessage());
             Files.delete(file);
@@ -251,8 +252,8 @@ public final class LogLoader {
     private LogSegment openSegment(Path directory, Path file, long baseOffset, TopicConfig config) throws IOException {
         long sizeBytes = Files.size(file);
         if (sizeBytes > Integer.MAX_VALUE) {
-            throw new IOException(
-                    file + " has " + sizeBytes + " bytes, more than a segment can; it is no segment file");
+            throw new IOException(file + " is not a valid segment file: its size of " + sizeBytes
+                    + " bytes exceeds the maximum segment size");
         }
         SegmentIndexes indexes =
                 SegmentIndexes.open(directory, baseOffset, config.segmentIndexBytes(), config.indexIntervalBytes());

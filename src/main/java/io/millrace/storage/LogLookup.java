@@ -213,7 +213,7 @@ public final class LogLookup {
             return Optional.empty();
         } catch (CorruptRecordException corrupt) {
             throw new IOException(
-                    "The batch at byte " + cursor.position() + " of " + records.path() + " is damaged", corrupt);
+                    "The batch at byte " + cursor.position() + " of " + records.path() + " is corrupt", corrupt);
         }
     }
 }

@@ -66,12 +66,13 @@ final class LogReader {
         if (state.isClosed()) {
             return Outcome.refused(
                     Refusal.Reason.UNKNOWN_TOPIC_OR_PARTITION,
-                    "The log of " + state.topicPartition() + " is closed: it was deleted or the node is stopping.");
+                    "The log of " + state.topicPartition()
+                            + " is closed: it was deleted or the broker is shutting down.");
         }
         return Outcome.refused(
                 Refusal.Reason.OFFSET_OUT_OF_RANGE,
-                "Offset " + offset + " is not in " + state.topicPartition() + ", which holds " + state.logStartOffset()
-                        + " to " + state.logEnd().offset() + " (exclusive).");
+                "Offset " + offset + " is out of range for " + state.topicPartition() + ", which has offsets "
+                        + state.logStartOffset() + " to " + state.logEnd().offset() + " (exclusive).");
     }
 
     /** Returns null if the segment that contains {@code offset} has been deleted. */
@@ -121,8 +122,9 @@ final class LogReader {
     private Outcome<RecordSlice> damaged(long offset, Damage damage) {
         return Outcome.refused(
                 Refusal.Reason.CORRUPT_MESSAGE,
-                "Offset " + offset + " of " + state.topicPartition() + " cannot be read, " + damage.sentence()
-                        + ". Restore the file, or go on behind it; deleting the records before it lets it be removed.");
+                "Cannot read offset " + offset + " of " + state.topicPartition() + ": " + damage.sentence()
+                        + ". Restore the file, or resume after the corrupt records. Deleting the records up to that"
+                        + " point allows the file to be removed.");
     }
 
     /** Returns the position of the batch that contains {@code offset}, or the log end for the log end offset. */

@@ -109,7 +109,7 @@ final class LogRebuild {
             throws IOException {
         if (cursor.batch().isControl() && !cursor.loadWhole()) {
             throw new IOException("The control batch at byte " + cursor.position() + " of "
-                    + segment.records().path() + " claims " + cursor.sizeBytes() + " bytes");
+                    + segment.records().path() + " has an invalid size of " + cursor.sizeBytes() + " bytes");
         }
         Optional<CompletedTransaction> completed;
         try {
@@ -117,7 +117,7 @@ final class LogRebuild {
         } catch (CorruptRecordException corrupt) {
             throw new IOException(
                     "The batch at byte " + cursor.position() + " of "
-                            + segment.records().path() + " is damaged",
+                            + segment.records().path() + " is corrupt",
                     corrupt);
         }
         if (completed.isPresent() && completed.get().aborted()) {

@@ -88,7 +88,7 @@ final class LogRecovery {
                     && !last
                     && scan.nextOffset() > segments.get(i + 1).baseOffset()) {
                 throw new IOException(
-                        "Segment " + segment.records().path() + " reaches into the one behind it, up to offset "
+                        "Segment " + segment.records().path() + " overlaps the next segment, up to offset "
                                 + scan.nextOffset() + "; restore the replica or delete the partition");
             }
             if (scan.damage() != null || last) {
@@ -159,13 +159,13 @@ final class LogRecovery {
             records.truncateTo(cursor.position());
         } else if (damage != null) {
             LOG.warn(
-                    "{}: truncating at offset {}, byte {} of {}, and dropping {} bytes{}: {}",
+                    "{}: truncating at offset {}, byte {} of {}, and discarding {} bytes{}: {}",
                     topicPartition,
                     nextOffset,
                     cursor.position(),
                     records.path().getFileName(),
                     records.sizeBytes() - cursor.position(),
-                    torn ? " that no force had brought to the disk" : "",
+                    torn ? " that had not been fsynced" : "",
                     damage);
             if (!torn && due.isEmpty()) {
                 CutRecords.keep(topicPartition, records, cursor.position(), nextOffset);
@@ -223,11 +223,11 @@ final class LogRecovery {
     private @Nullable String check(BatchCursor cursor, long nextOffset) throws IOException {
         RecordBatch batch = cursor.batch();
         if (batch.lastOffsetDelta() < 0) {
-            return "the batch ends before it begins";
+            return "the last offset of the batch is below its base offset";
         }
         boolean wasDurable = batch.lastOffset() < recoveryPoint;
         if (batch.baseOffset() < nextOffset || (dense && !wasDurable && batch.baseOffset() > nextOffset)) {
-            return "offset " + batch.baseOffset() + " stands where " + nextOffset + " is due";
+            return "found offset " + batch.baseOffset() + ", expected " + nextOffset;
         }
         if (wasDurable) {
             return null;
@@ -241,7 +241,7 @@ final class LogRecovery {
         // The checksum excludes the epoch, but the epoch checkpoint was written before the batch.
         OptionalInt epoch = epochs.dueInsteadOf(batch);
         return epoch.isPresent()
-                ? "leader epoch " + batch.leaderEpoch() + " stands where " + epoch.getAsInt() + " is due"
+                ? "found leader epoch " + batch.leaderEpoch() + ", expected " + epoch.getAsInt()
                 : null;
     }
 
@@ -258,7 +258,10 @@ final class LogRecovery {
         Optional<String> damage = transactions.damage();
         if (damage.isPresent()) {
             LOG.warn(
-                    "{}: rebuilding {}: {}", topicPartition, transactions.file().getFileName(), damage.get());
+                    "{}: rebuilding {}, which {}",
+                    topicPartition,
+                    transactions.file().getFileName(),
+                    damage.get());
             transactions.deleteIfExists();
             LogFiles.removeSnapshotsBehind(directory, segment.baseOffset());
         } else {
@@ -271,7 +274,7 @@ final class LogRecovery {
         for (int i = segments.size() - 1; i >= 0; i--) { // Newest first, so that a crash midway leaves no gap.
             LogSegment segment = segments.get(i);
             LOG.warn(
-                    "{}: removing segment {} with {} bytes, because the log ends at offset {} before it",
+                    "{}: deleting segment {} ({} bytes), because the log ends before it at offset {}",
                     topicPartition,
                     segment.baseOffset(),
                     segment.records().sizeBytes(),

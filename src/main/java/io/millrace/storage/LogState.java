@@ -154,7 +154,10 @@ public final class LogState {
 
     void advanceLogEnd(LogPosition end) {
         Invariants.check(
-                end.offset() >= logEnd.offset(), "end moves back from %d to %d", logEnd.offset(), end.offset());
+                end.offset() >= logEnd.offset(),
+                "log end offset decreased from %d to %d",
+                logEnd.offset(),
+                end.offset());
         logEnd = end;
     }
 
@@ -284,7 +287,7 @@ public final class LogState {
     void failIfClosed() throws IOException {
         if (closed) {
             throw new IOException(
-                    "The log of " + topicPartition + " is closed: it was deleted or the node is stopping.");
+                    "The log of " + topicPartition + " is closed: it was deleted or the broker is shutting down.");
         }
     }
 }

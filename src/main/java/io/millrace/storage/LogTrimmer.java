@@ -97,8 +97,9 @@ final class LogTrimmer {
                         .toList());
         LOG.info(
                 state.config().tier().enabled()
-                        ? "{}: {} segments are deleted from the disk, which has offsets from {} on now; the object store keeps older ones"
-                        : "{}: {} segments are past retention; the log starts at {} now",
+                        ? "{}: deleting {} local segments; the local log start offset is now {}, and older records"
+                                + " remain in remote storage"
+                        : "{}: deleting {} segments due to retention; the log start offset is now {}",
                 state.topicPartition(),
                 count,
                 newStart);

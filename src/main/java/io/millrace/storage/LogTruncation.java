@@ -47,7 +47,7 @@ final class LogTruncation {
     void cutDamage() throws IOException {
         LogDamage.Found found = state.damage().found().orElseThrow();
         LOG.info(
-                "{}: truncating from offset {} to {}, where the damage begins",
+                "{}: truncating from offset {} to {}, where the corruption begins",
                 state.topicPartition(),
                 state.logEnd().offset(),
                 found.damage().offset());

@@ -468,7 +468,10 @@ public final class PartitionLog {
     public void relocate(PartitionLog copy, Path former) throws IOException {
         LogParts old = parts;
         Invariants.check(
-                copy.logEnd().equals(old.state().logEnd()), "copy ends at %s, not at %s", copy.logEnd(), logEnd());
+                copy.logEnd().equals(old.state().logEnd()),
+                "the future replica ends at %s, expected %s",
+                copy.logEnd(),
+                logEnd());
         copy.parts.state().producers().takeOver(old.state().producers());
         copy.parts.state().refreshFirstUnstable(copy.parts.reader());
         old.state().directory(former);

@@ -99,14 +99,14 @@ final class SegmentAudit {
         return damage(
                 Math.max(previousPosition, from),
                 previousPosition >= from ? previousExpected : expected,
-                "offset " + batch.baseOffset() + " stands behind one that ends at " + (expected - 1));
+                "found offset " + batch.baseOffset() + " after a batch that ends at offset " + (expected - 1));
     }
 
     private @Nullable Damage content(BatchCursor cursor) throws IOException {
         RecordBatch batch = cursor.batch();
         long first = expected == UNKNOWN ? batch.baseOffset() : expected;
         if (batch.lastOffsetDelta() < 0) {
-            return damage(cursor.position(), first, "the batch ends before it begins");
+            return damage(cursor.position(), first, "the last offset of the batch is below its base offset");
         }
         if (!cursor.crcIsValid()) {
             int position = cursor.position();
@@ -127,7 +127,7 @@ final class SegmentAudit {
     }
 
     private static String wrongEpoch(RecordBatch batch, OptionalInt epoch) {
-        return "leader epoch " + batch.leaderEpoch() + " stands where " + epoch.getAsInt() + " is due";
+        return "found leader epoch " + batch.leaderEpoch() + ", expected " + epoch.getAsInt();
     }
 
     /** Checks that the last batch does not overlap the next segment. */
@@ -138,7 +138,7 @@ final class SegmentAudit {
                 : damage(
                         previousPosition,
                         previousExpected,
-                        "the last batch ends at " + (expected - 1) + ", in the next segment");
+                        "the last batch ends at offset " + (expected - 1) + ", which belongs to the next segment");
     }
 
     private Damage damage(int position, long offset, String reason) {

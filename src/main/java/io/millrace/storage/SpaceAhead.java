@@ -133,7 +133,7 @@ final class SpaceAhead {
         } catch (IOException failed) {
             pausedUntilNanos = nowNanos() + PAUSE_NANOS;
             LOG.debug(
-                    "{}: no space is prepared in {}, so forces take longer",
+                    "{}: cannot preallocate space in {}, so fsyncs will be slower",
                     state.topicPartition(),
                     state.directory(),
                     failed);

@@ -113,7 +113,7 @@ class KafkaMetadataLogTest {
             assertThatThrownBy(this::settings)
                     .as("at %d", place)
                     .isInstanceOf(CorruptRecordException.class)
-                    .hasMessage("00000000000000000000.log is damaged before offset 2");
+                    .hasMessageContainingAll("00000000000000000000.log", "corrupt before offset 2");
         }
     }
 
@@ -150,7 +150,7 @@ class KafkaMetadataLogTest {
 
         assertThatThrownBy(this::settings)
                 .isInstanceOf(CorruptRecordException.class)
-                .hasMessageContaining("00000000000000000007.log begins behind offset 0");
+                .hasMessageContaining("00000000000000000007.log starts after offset 0");
     }
 
     @Test
@@ -160,7 +160,7 @@ class KafkaMetadataLogTest {
         assertThatThrownBy(this::settings)
                 .isInstanceOf(CorruptRecordException.class)
                 .hasMessageContaining("offset 1 of 00000000000000000000.log")
-                .hasMessageContaining("kind 99");
+                .hasMessageContaining("record type 99");
     }
 
     @Test

@@ -66,12 +66,12 @@ class RecordKindTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            02180000 | frame of version 2
-            01630000 | kind 99
+            02180000 | frame version 2
+            01630000 | record type 99
             01180100 | EndTransactionRecord of version 1
-            0118000000 | 1 bytes too many
-            01160004616e6e | ends inside a field
-            01160009616e6e0100 | field of 8 bytes where only 5 are left
+            0118000000 | 1 trailing bytes
+            01160004616e6e | truncated in the middle of a field
+            01160009616e6e0100 | 8 bytes, but only 5
             """)
     void saysWhatItDoesNotUnderstand(String hex, String complaint) {
         assertThatThrownBy(() -> decoded(hex))

@@ -150,7 +150,7 @@ class AuditTrailTest {
         assertThat(events(trail))
                 .extracting(event -> event.get("message").asText())
                 .containsExactly(
-                        "User:robot: CreateTopics topic refused was refused", "User:ann: CreateTopics topic made");
+                        "User:robot: CreateTopics topic refused was denied", "User:ann: CreateTopics topic made");
     }
 
     @Test

@@ -76,6 +76,6 @@ class EventFileTest {
 
         assertThatThrownBy(() -> full.append(lines("event"), true)).hasMessageContaining("No space left on device");
         assertThatThrownBy(() -> nowhere.append(lines("event"), true))
-                .hasMessage("there is no directory " + directory.resolve("no"));
+                .hasMessageContaining(directory.resolve("no") + " does not exist");
     }
 }

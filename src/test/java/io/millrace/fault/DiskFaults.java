@@ -21,7 +21,7 @@ final class DiskFaults {
     private static final Duration PATIENCE = Duration.ofMinutes(3);
 
     /** What a node says that cuts its log in order to copy again what was behind. */
-    private static final Pattern MENDED = Pattern.compile("where the damage begins|to fetch them again");
+    private static final Pattern MENDED = Pattern.compile("where the corruption begins|to fetch them again");
 
     private static final Duration NEVER = Duration.ofDays(1);
 

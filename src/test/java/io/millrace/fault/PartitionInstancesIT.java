@@ -42,7 +42,9 @@ class PartitionInstancesIT {
                     set(admin, count);
 
                     Await.until("it is described", () -> described(admin).equals(Integer.toString(count)));
-                    Await.until("partitions move", () -> node.story().contains(count + " partition instances now"));
+                    Await.until(
+                            "partitions move",
+                            () -> node.story().contains("Resized to " + count + " partition instances"));
                     flow(load);
                 }
                 load.stopAndCheck();

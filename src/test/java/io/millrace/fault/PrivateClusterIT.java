@@ -45,7 +45,7 @@ class PrivateClusterIT {
             nodes.node(1).set("cluster.ca", "");
             nodes.node(1).launch();
             assertThat(nodes.node(1).process().awaitExit(PATIENCE)).isEqualTo(1);
-            assertThat(nodes.node(1).process().stderr()).contains("name it with cluster.ca");
+            assertThat(nodes.node(1).process().stderr()).contains("requires inter-broker mTLS", "set cluster.ca");
         }
     }
 

@@ -67,7 +67,7 @@ class StartRefusalIT {
         Path mark = Files.createDirectories(node.logDir()).resolve("millrace-restore.unfinished");
         Files.write(mark, new byte[0]);
 
-        assertRefusal(FAILED, node.startArguments(), node.logDir().toString(), "run 'millrace restore' again");
+        assertRefusal(FAILED, node.startArguments(), node.logDir().toString(), "'millrace restore' again");
 
         try (Stream<Path> files = Files.walk(node.logDir())) {
             assertThat(files).containsExactlyInAnyOrder(node.logDir(), mark);

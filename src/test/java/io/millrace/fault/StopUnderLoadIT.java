@@ -66,7 +66,7 @@ class StopUnderLoadIT {
 
                     assertThat(exitCode).as(node.story()).isZero();
                     assertThat(node.logDir().resolve(".kafka_cleanshutdown")).exists();
-                    assertThat(said(node)).doesNotContain("ERROR", "not stopped cleanly", "Exception");
+                    assertThat(said(node)).doesNotContain("ERROR", "not closed cleanly", "Exception");
                     node.start();
                     assertThat(said(node)).doesNotContain("recover", "truncat", "WARN");
                 }

@@ -99,7 +99,7 @@ final class UpgradeSuite {
     private void awaitElections() throws Exception {
         for (int id = 1; id <= count; id++) {
             FatJarNode node = nodes.node(id);
-            Await.until("node " + id + " elects", PATIENCE, () -> node.story().contains("journals elect"));
+            Await.until("node " + id + " elects", PATIENCE, () -> node.story().contains("quorum uses leader election"));
         }
         System.out.println("the journals elect");
         for (int id = 1; id <= count; id++) {

@@ -171,7 +171,8 @@ class AuditIT {
                 "a refusal",
                 of("Metadata", "secret").and(event -> event.path("status_id").asInt() == 2));
         assertThat(refused.at("/actor/user/name").asText()).isEqualTo("bob");
-        assertThat(refused.at("/actor/authorizations/0/policy/name").asText()).isEqualTo("no rule is about it");
+        assertThat(refused.at("/actor/authorizations/0/policy/name").asText())
+                .isEqualTo("no ACL found for the resource");
     }
 
     @Test
@@ -184,7 +185,7 @@ class AuditIT {
                     .hasCauseInstanceOf(InvalidTopicException.class);
             assertThatThrownBy(() -> admin.deleteTopics(List.of(TRAIL)).all().get())
                     .hasCauseInstanceOf(TopicAuthorizationException.class)
-                    .hasMessageContaining("audit trail");
+                    .hasMessageContaining("audit log");
             assertThatThrownBy(() -> admin.deleteRecords(
                                     Map.of(new TopicPartition(TRAIL, 0), RecordsToDelete.beforeOffset(-1)))
                             .all()

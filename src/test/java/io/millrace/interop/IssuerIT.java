@@ -55,7 +55,7 @@ class IssuerIT {
                 issuer) {
             node.start();
             HttpProbe http = new HttpProbe(node.http());
-            assertThat(http.get("/ready").body()).contains("The keys of the issuer at " + issuer.url());
+            assertThat(http.get("/ready").body()).contains("JWKS from " + issuer.url());
             issuer.start();
 
             String token = issuer.token("ops");
@@ -89,9 +89,9 @@ class IssuerIT {
                     "refusals are events",
                     Await.PATIENCE,
                     () -> Files.readString(home.resolve("events.json")),
-                    text -> text.contains("it has ended"));
+                    text -> text.contains("token has expired"));
             String said = node.process().stdout() + node.process().stderr();
-            assertThat(said).contains(" DEBUG ", "it has ended");
+            assertThat(said).contains(" DEBUG ", "token has expired");
             assertThat(said + events).as("tokens begin so").doesNotContain("eyJ");
         }
     }

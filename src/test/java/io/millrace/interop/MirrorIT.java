@@ -168,7 +168,9 @@ class MirrorIT {
             }
             HttpProbe.Answer refused =
                     mirror.http().postKafka("/topics/" + topic, "json", "{\"records\":[{\"value\":1}]}");
-            assertThat(refused.body()).contains("is a mirror of the topic at").contains("millrace mirror promote");
+            assertThat(refused.body())
+                    .contains("read-only mirror of the topic at")
+                    .contains("millrace mirror promote");
 
             assertThat(promote(mirror, topic, "producers").getJsonArray("promoted"))
                     .containsExactly(topic);

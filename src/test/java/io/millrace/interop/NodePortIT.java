@@ -69,9 +69,7 @@ class NodePortIT {
 
             Await.until(
                     "the log names it",
-                    () -> node.process()
-                            .story()
-                            .contains("Refused an object of java.net.URI at the port between nodes"));
+                    () -> node.process().story().contains("Rejected an object of class java.net.URI"));
         } finally {
             member.getLifecycleService().terminate();
         }

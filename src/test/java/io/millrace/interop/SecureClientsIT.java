@@ -376,9 +376,9 @@ class SecureClientsIT {
         Await.untilAsserted(
                 "the log says who",
                 () -> assertThat(node.story())
-                        .contains("refused the login of 'ann' with SCRAM-SHA-512 on listener SASL_SSL")
-                        .contains("refused the certificate of CN=old: it expired on")
-                        .contains("refused the certificate of CN=eve: it was signed by CN=stranger")
-                        .contains("it speaks plain text, and listener SSL"));
+                        .contains("authentication failed for 'ann' with SCRAM-SHA-512 on listener SASL_SSL")
+                        .contains("rejected the client certificate of CN=old: it expired on")
+                        .contains("rejected the client certificate of CN=eve: it was signed by CN=stranger")
+                        .contains("sent plaintext, but listener SSL"));
     }
 }

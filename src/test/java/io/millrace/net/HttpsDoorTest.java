@@ -78,7 +78,7 @@ class HttpsDoorTest {
         assertThat(say("POST /topics/orders HTTP/1.1\r\nHost: localhost\r\nContent-Length: 100000\r\n\r\n"
                         + "x".repeat(100_000)))
                 .startsWith("HTTP/1.1 400 ")
-                .endsWith("This port speaks HTTPS. Ask the same with https:// instead of http://.\n");
+                .endsWith("This port speaks HTTPS. Retry the request with https:// instead of http://.\n");
     }
 
     @Test

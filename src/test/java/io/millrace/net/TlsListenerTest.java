@@ -3,6 +3,9 @@ package io.millrace.net;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.millrace.api.ApiHandler;
 import io.millrace.api.ApiTable;
 import io.millrace.common.Secret;
@@ -42,6 +45,7 @@ import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
 
 class TlsListenerTest {
     private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
@@ -58,8 +62,12 @@ class TlsListenerTest {
     }
 
     private int start(ClientCertificates clients, TlsPort... made) throws Exception {
+        return start(10_000, clients, made);
+    }
+
+    private int start(int timeoutMs, ClientCertificates clients, TlsPort... made) throws Exception {
         TlsPort tls = made.length > 0 ? made[0] : new TlsPort(settings(clients), keys("node"));
-        ConnectionLimits limits = new ConnectionLimits(1 << 20, 1 << 20, 16 << 20, 0, 10_000, 50, 0, 0);
+        ConnectionLimits limits = new ConnectionLimits(1 << 20, 1 << 20, 16 << 20, 0, timeoutMs, 50, 0, 0);
         KafkaServerVerticle server = new KafkaServerVerticle(new KafkaEndpoint(
                 List.of(new Listener("SSL", "127.0.0.1", 0)),
                 Map.of("SSL", new Gate(Optional.of(tls), Optional.empty())),
@@ -201,6 +209,25 @@ class TlsListenerTest {
                 })
                 .rootCause()
                 .hasMessageMatching(".*(" + alert + ").*");
+    }
+
+    @Test
+    void logsATimeoutWithoutSaslAsOneOfTheTlsHandshake() throws Exception {
+        Logger logger = (Logger) LoggerFactory.getLogger(KafkaServerVerticle.class);
+        ListAppender<ILoggingEvent> lines = new ListAppender<>();
+        lines.start();
+        logger.addAppender(lines);
+        try (WireClient silent = new WireClient(start(100, ClientCertificates.NONE))) {
+            assertThat(silent.isClosedByServer()).isTrue();
+        } finally {
+            logger.detachAppender(lines);
+        }
+
+        synchronized (lines) { // The event loop appends under this lock.
+            assertThat(lines.list)
+                    .extracting(ILoggingEvent::getFormattedMessage)
+                    .anyMatch(line -> line.contains("TLS handshake did not complete within 100 ms"));
+        }
     }
 
     @Test

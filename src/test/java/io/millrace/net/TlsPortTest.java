@@ -51,6 +51,6 @@ class TlsPortTest {
     void refusesCipherSuitesWithWhichNobodyCouldConnect(String protocols, String suites) {
         assertThatThrownBy(() -> port(protocols, suites))
                 .isInstanceOf(UnusableKeysException.class)
-                .hasMessageContaining("nobody could connect");
+                .hasMessageContaining("no client could connect");
     }
 }

@@ -102,7 +102,7 @@ class MirrorOfMillraceTest {
                     "the next one as well",
                     () -> west.http().get("/subjects").body().contains("second"));
             HttpProbe.Answer refused = west.http().post("/subjects/third/versions", schema);
-            assertThat(refused.body()).contains("is a mirror of the topic at");
+            assertThat(refused.body()).contains("read-only mirror of the topic at");
             assertThat(refused.json().getInteger("error_code"))
                     .isEqualTo(50_001); // And not 50004: no leader is waited for.
             assertThat(west.http().get("/subjects").body())
@@ -202,10 +202,11 @@ class MirrorOfMillraceTest {
                             .getJsonArray("topics")
                             .getJsonObject(0)
                             .getString("trouble"))
-                    .contains("this cluster's own topic already");
+                    .contains("already a writable topic");
             link(east, west, true);
 
-            assertThat(planToReverse(east, west).getString("trouble")).contains("orders is a copy at the source too");
+            assertThat(planToReverse(east, west).getString("trouble"))
+                    .contains("orders is also a mirror topic in the source");
             east.http().produceNumbers("orders", 10, 11);
             awaitEnd(west, 11);
         }

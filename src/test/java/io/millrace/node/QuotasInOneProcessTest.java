@@ -81,7 +81,7 @@ class QuotasInOneProcessTest {
                         entity("user", null), Map.of("request_percentage", 150.5)));
         assertThatThrownBy(() -> set(entity("user", "ann"), "connection_creation_rate", 1.0))
                 .hasCauseInstanceOf(InvalidRequestException.class)
-                .hasMessageContaining("'connection_creation_rate' is no quota of user.");
+                .hasMessageContaining("'connection_creation_rate' is not a valid quota");
     }
 
     @Test

@@ -53,7 +53,7 @@ class RolesInOneProcessTest {
         assertThat(run("acl", "list", "ann")).isEqualToIgnoringNewLines("User:ann has the role analyst");
         assertThat(run("acl", "explain", "bob", "read", "topic", "orders-1", "--group", "ops"))
                 .contains("Allowed: User:bob may read topic orders-1")
-                .contains("Role:analyst may READ topics that begin with orders-, and Group:ops has this role");
+                .contains("Role:analyst is allowed to READ topics with prefix orders-, and Group:ops has this role");
         assertThat(run("acl", "explain", "bob", "read", "topic", "orders-1")).contains("Denied: User:bob may not");
 
         assertThat(run("role", "revoke", "role:analyst", "ann", "bob"))
@@ -83,11 +83,11 @@ class RolesInOneProcessTest {
 
     @Test
     void refusesWhatCannotBeARole() {
-        assertThat(run("role", "grant", "analyst", "role:other")).contains("'Role:other' can have no role");
-        assertThat(run("role", "grant", "analyst", "user:*")).contains("Make the rules for User:* instead");
+        assertThat(run("role", "grant", "analyst", "role:other")).contains("Cannot assign a role to 'Role:other'");
+        assertThat(run("role", "grant", "analyst", "user:*")).contains("Create the ACLs for User:* instead");
         assertThat(run("role", "grant", "analyst")).contains("Missing required parameter");
         assertThat(run("role", "delete", "nobody's")).contains("Role nobody's does not exist.");
         assertThat(run("acl", "grant", "ann", "all", "user", "Role:analyst", "--deny"))
-                .contains("Somebody has a role or has not");
+                .contains("Invalid role assignment");
     }
 }

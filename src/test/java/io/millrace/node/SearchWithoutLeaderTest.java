@@ -60,6 +60,6 @@ class SearchWithoutLeaderTest {
 
     private static void assertRefused(Answer answer, int partition) {
         assertThat(answer.errorCode()).as(answer.body()).isEqualTo(50303);
-        assertThat(answer.body()).contains("halved-" + partition + " has no leader", "[3]");
+        assertThat(answer.body()).contains("halved-" + partition + " has had no leader", "[3]");
     }
 }

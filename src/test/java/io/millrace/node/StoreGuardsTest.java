@@ -94,7 +94,7 @@ class StoreGuardsTest {
     @Test
     void topicsThatNodesReplayStayOnDisks() throws Exception {
         assertThatThrownBy(() -> create("__consumer_offsets", Map.of("remote.storage.enable", "TRUE")))
-                .hasMessageContaining("read it from their disks");
+                .hasMessageContaining("from local disk at startup");
 
         create("__share_group_state", Map.of());
         AlterConfigOp tiered =
@@ -103,6 +103,6 @@ class StoreGuardsTest {
         assertThatThrownBy(() -> admin.incrementalAlterConfigs(Map.of(topic, List.of(tiered)))
                         .all()
                         .get())
-                .hasMessageContaining("read it from their disks");
+                .hasMessageContaining("from local disk at startup");
     }
 }

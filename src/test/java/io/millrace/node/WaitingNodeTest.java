@@ -34,7 +34,7 @@ class WaitingNodeTest {
             Await.untilAsserted(
                     "it names the nodes that are here",
                     () -> assertThat(probe.get("/ready").body())
-                            .contains("waiting for the cluster metadata: 3 nodes are needed", "[7]"));
+                            .contains("waiting for the cluster metadata: 3 brokers are required", "[7]"));
         } finally {
             starter.shutdownNow(); // Its interrupt ends the start, which undoes what was done.
             Await.until("the start has ended", start::isDone);

@@ -110,7 +110,7 @@ class EventBusPeerCallsTest {
         Outcome<String> outcome = ask(ANSWERING, "hello", LONG_MS);
 
         assertThat(reason(outcome)).isEqualTo(Reason.NODE_NOT_AVAILABLE);
-        assertThat(outcome.toString()).contains("Node " + ANSWERING + " is not in the cluster at the moment.");
+        assertThat(outcome.toString()).contains("Broker " + ANSWERING, "not currently a member");
     }
 
     @Test

@@ -90,19 +90,19 @@ class ClientQuotasTest {
             delimiter = '|',
             value = {
                 "user=ann                | producer_byte_rate=1000       | ",
-                "user=ann client-id=     | producer_byte_rate=1000       | The name of the client-id is empty.",
-                "user=ann user=bob       | producer_byte_rate=1000       | 'user' is named twice.",
-                "user=ann ip=127.0.0.1   | producer_byte_rate=1000       | Quotas of an ip are not of a user or client-id as well.",
-                "group=g                 | producer_byte_rate=1000       | There are no quotas of 'group', only of user, client-id and ip.",
-                "user=ann                | connection_creation_rate=1    | 'connection_creation_rate' is no quota of user.",
+                "user=ann client-id=     | producer_byte_rate=1000       | The client-id name must not be empty.",
+                "user=ann user=bob       | producer_byte_rate=1000       | Entity type 'user' is specified more than once.",
+                "user=ann ip=127.0.0.1   | producer_byte_rate=1000       | The ip entity type cannot be combined with user or client-id.",
+                "group=g                 | producer_byte_rate=1000       | Unsupported quota entity type 'group'. The supported types are user, client-id and ip.",
+                "user=ann                | connection_creation_rate=1    | 'connection_creation_rate' is not a valid quota for entity type user.",
                 "ip=host.example         | connection_creation_rate=1    | 'host.example' is not a valid IP address, such as 10.1.2.3.",
-                "ip=127.0.0.1            | connection_creation_rate=1.5  | connection_creation_rate must be a whole number, not 1.5.",
+                "ip=127.0.0.1            | connection_creation_rate=1.5  | connection_creation_rate must be an integer, not 1.5.",
                 "user=ann                | request_percentage=1.5        | ",
                 "user=ann                | request_percentage=0          | request_percentage must be greater than 0, not 0.0.",
                 "user=ann                | request_percentage=NaN        | request_percentage must be greater than 0, not NaN.",
                 "user=ann                | request_percentage=Infinity   | request_percentage must be greater than 0, not Infinity.",
-                "user=ann                | bytes=1                       | 'bytes' is no quota of user.",
-                "user=ann                | request_percentage=1 request_percentage=2 | 'request_percentage' is given twice.",
+                "user=ann                | bytes=1                       | 'bytes' is not a valid quota for entity type user.",
+                "user=ann                | request_percentage=1 request_percentage=2 | Quota 'request_percentage' is specified more than once.",
             })
     void saysWhatIsWrongWithAChange(String names, String wishes, String complaint) {
         QuotaChange change = new QuotaChange(

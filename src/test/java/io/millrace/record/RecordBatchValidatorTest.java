@@ -172,7 +172,7 @@ class RecordBatchValidatorTest {
         assertThat(refusal.faults()).hasSize(1_000);
         assertThat(refusal.message())
                 .startsWith("record 0 of the batch has no key")
-                .endsWith("and 1497 more such records");
+                .endsWith("and 1497 more invalid records");
     }
 
     @ParameterizedTest

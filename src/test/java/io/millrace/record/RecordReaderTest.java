@@ -66,7 +66,7 @@ class RecordReaderTest {
         byte[] block = {(byte) 0xff, (byte) 0xff, (byte) 0xff, 0x7f};
 
         assertThatThrownBy(() -> Compression.SNAPPY.decompress(ByteBuffer.wrap(block)))
-                .hasMessageContaining("claims to unfold to");
+                .hasMessageContaining("invalid uncompressed size");
     }
 
     @Test

@@ -117,7 +117,7 @@ class RestoreChecksTest {
         assertThat(restore(directory)).isEqualTo(1);
         assertThat(output()).contains(first(".bundle"), "checksum");
         assertThatThrownBy(() -> HttpNode.start(directory, "log.dirs", directory.toString()))
-                .hasMessageContaining("was not finished");
+                .hasMessageContaining("did not complete");
     }
 
     @Test

@@ -40,37 +40,37 @@ final class AclBindings {
     static Optional<String> complaint(AclCreation wanted) {
         Optional<ResourceKind> kind = ResourceKind.of(wanted.resourceType());
         if (kind.isEmpty()) {
-            return Optional.of(
-                    "A rule must be about a topic, a group, the cluster, a transactional id, a delegation token or a"
-                            + " user; resource type " + wanted.resourceType() + " is none of them.");
+            return Optional.of("Invalid resource type " + wanted.resourceType()
+                    + ". An ACL must apply to a topic, a group, the cluster, a transactional ID, a delegation token"
+                    + " or a user.");
         }
         if (Operation.of(wanted.operation()).isEmpty()) {
-            return Optional.of("There is no operation " + wanted.operation() + " that a rule could be about.");
+            return Optional.of("Invalid ACL operation " + wanted.operation() + ".");
         }
         if (wanted.resourcePatternType() != PatternType.LITERAL.code()
                 && wanted.resourcePatternType() != PatternType.PREFIXED.code()) {
-            return Optional.of("The pattern of a new rule must be literal or prefixed.");
+            return Optional.of("The pattern type of a new ACL must be LITERAL or PREFIXED.");
         }
         if (wanted.permissionType() != AclPermissionType.ALLOW.code()
                 && wanted.permissionType() != AclPermissionType.DENY.code()) {
-            return Optional.of("A rule must allow or deny.");
+            return Optional.of("The permission type of an ACL must be ALLOW or DENY.");
         }
         if (wanted.resourceName().isEmpty()) {
-            return Optional.of("The name of the resource is empty. Use * for every name.");
+            return Optional.of("The resource name must not be empty. Use * to match all names.");
         }
         if (kind.get() == ResourceKind.CLUSTER && !wanted.resourceName().equals(ResourcePattern.CLUSTER_NAME)) {
             return Optional.of("The only valid name for the CLUSTER resource is " + ResourcePattern.CLUSTER_NAME + ".");
         }
         if (wanted.principal().indexOf(':') <= 0) {
             return Optional.of(
-                    "The principal must have a type, as in User:ann, and '" + wanted.principal() + "' has none.");
+                    "Invalid principal '" + wanted.principal() + "': it must include a type, as in User:ann.");
         }
         if (wanted.host().contains("/") && !AddressRange.isValid(wanted.host())) {
-            return Optional.of("'" + wanted.host() + "' is no range of addresses such as 10.0.0.0/8.");
+            return Optional.of("'" + wanted.host() + "' is not a valid CIDR range, such as 10.0.0.0/8.");
         }
         if (Stream.of(wanted.resourceName(), wanted.principal(), wanted.host())
                 .anyMatch(text -> text.length() > MAX_LENGTH)) {
-            return Optional.of("A name in a rule has at most " + MAX_LENGTH + " characters.");
+            return Optional.of("Names in an ACL must be at most " + MAX_LENGTH + " characters long.");
         }
         return RoleMember.complaint(rule(wanted));
     }

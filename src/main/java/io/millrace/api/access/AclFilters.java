@@ -45,7 +45,7 @@ final class AclFilters {
     static Optional<String> complaint(AclBindingFilter filter) {
         return filter.isUnknown()
                 ? Optional.of(
-                        "The filter has a resource type, pattern, operation or permission that is not known here: "
+                        "The filter contains an unknown resource type, pattern type, operation or permission type: "
                                 + filter)
                 : Optional.empty();
     }

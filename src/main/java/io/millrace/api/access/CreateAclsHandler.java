@@ -39,7 +39,7 @@ final class CreateAclsHandler implements ApiHandler<CreateAclsRequestData, Creat
             return refuseAll(
                     request,
                     Errors.INVALID_REQUEST,
-                    "One request may make " + MAX_RULES + " rules: send several requests.");
+                    "A request can create at most " + MAX_RULES + " ACLs. Split it into several requests.");
         }
         List<AclCreationResult> results = new ArrayList<>();
         List<AclCreationResult> pending = new ArrayList<>();

@@ -19,8 +19,8 @@ import org.apache.kafka.common.requests.DescribeAclsResponse;
  * {@link RoleMember} says. Without access control refused, as by Kafka. */
 final class DescribeAclsHandler implements ApiHandler<DescribeAclsRequestData, DescribeAclsResponseData> {
     static final String NO_ACCESS_CONTROL =
-            "This broker has no access control: everybody may do everything. It is switched on with"
-                    + " authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer.";
+            "No authorizer is configured on the broker, so all operations are allowed. To enable ACLs,"
+                    + " set authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer.";
 
     private final AccessService access;
 

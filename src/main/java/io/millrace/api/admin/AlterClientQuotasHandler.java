@@ -43,8 +43,8 @@ final class AlterClientQuotasHandler
             Optional<String> complaint = change.complaint()
                     .or(() -> seen.add(change.entity())
                             ? Optional.empty()
-                            : Optional.of(
-                                    "Quotas of " + change.entity().describe() + " are changed twice in one request."));
+                            : Optional.of("The quota entity " + change.entity().describe()
+                                    + " appears more than once in the request."));
             complaints.add(complaint.map(message -> new ApiError(Errors.INVALID_REQUEST, message)));
             if (complaint.isEmpty()) {
                 changes.add(change);

@@ -60,7 +60,7 @@ final class AlterUserScramCredentialsHandler
                 user,
                 new ApiError(
                         Errors.UNACCEPTABLE_CREDENTIAL,
-                        "Passwords are taken over TLS, or on the node's own machine: here everybody on the way could read it."));
+                        "Passwords can be changed only over TLS or from localhost. This connection is not encrypted."));
         return true;
     }
 

@@ -21,6 +21,7 @@ final class BrokerNames {
 
     private static Outcome<Integer> refuse(String name) {
         return Outcome.refused(
-                Reason.INVALID_REQUEST, "'" + name + "' is not the number of a broker; empty stands for all brokers.");
+                Reason.INVALID_REQUEST,
+                "'" + name + "' is not a valid broker ID. Use an empty name for the cluster-wide default.");
     }
 }

@@ -57,7 +57,7 @@ final class ConfigAlterations {
         Map<Integer, AlterConfig> commands = new LinkedHashMap<>();
         for (Alteration alteration : alterations) {
             Optional<Refusal> malformed = twice.contains(alteration.resource())
-                    ? refusal(Reason.INVALID_REQUEST, "A resource is named twice in one request.")
+                    ? refusal(Reason.INVALID_REQUEST, "Duplicate resource in the request.")
                     : malformed(alteration.operations());
             if (malformed.isPresent()) {
                 answers.add(malformed);
@@ -98,14 +98,15 @@ final class ConfigAlterations {
         Set<String> keys = new HashSet<>();
         for (ConfigOperation operation : operations) {
             if (!keys.add(operation.key())) {
-                return refusal(Reason.INVALID_REQUEST, "Config " + operation.key() + " is named twice.");
+                return refusal(Reason.INVALID_REQUEST, "Duplicate config key " + operation.key() + ".");
             }
         }
         return operations.stream()
                 .filter(operation -> operation.kind() != ConfigOperation.Kind.DELETE
                         && operation.value().isEmpty())
                 .findFirst()
-                .flatMap(operation -> refusal(Reason.INVALID_REQUEST, "Config " + operation.key() + " needs a value."));
+                .flatMap(operation ->
+                        refusal(Reason.INVALID_REQUEST, "Config " + operation.key() + " requires a value."));
     }
 
     private static Outcome<Target> target(Alteration alteration) {
@@ -125,7 +126,7 @@ final class ConfigAlterations {
                     : BrokerNames.parse(alteration.name()).map(BrokerTarget::new);
         }
         return Outcome.refused(
-                Reason.INVALID_REQUEST, "Configs of resource type " + alteration.type() + " are not supported here.");
+                Reason.INVALID_REQUEST, "Configs of resource type " + alteration.type() + " are not supported.");
     }
 
     /** All operations or none: each is checked before the first is done. */
@@ -134,7 +135,8 @@ final class ConfigAlterations {
         if (!broker.equals(Outcome.done(nodeId)) || alteration.replace()) {
             return refusal(
                     Reason.INVALID_REQUEST,
-                    "Levels of loggers are changed one by one on the broker itself; this is broker " + nodeId + ".");
+                    "Log levels can be changed only with an IncrementalAlterConfigs request to the broker itself."
+                            + " This is broker " + nodeId + ".");
         }
         for (ConfigOperation operation : alteration.operations()) {
             Optional<Refusal> complaint = refusalOf(check(operation));
@@ -153,7 +155,7 @@ final class ConfigAlterations {
             case SET -> loggers.check(operation.key(), operation.value().orElse(""));
             case DELETE -> loggers.checkClear(operation.key());
             case APPEND, SUBTRACT ->
-                Outcome.refused(Reason.INVALID_REQUEST, "The level of a logger can only be set or deleted.");
+                Outcome.refused(Reason.INVALID_REQUEST, "Log levels support only the SET and DELETE operations.");
         };
     }
 

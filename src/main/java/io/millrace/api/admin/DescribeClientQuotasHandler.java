@@ -45,27 +45,30 @@ final class DescribeClientQuotasHandler
         Map<QuotaSubject, Match> parts = new EnumMap<>(QuotaSubject.class);
         for (ComponentData component : request.components()) {
             if (component.entityType().isEmpty()) {
-                return refuse(Errors.INVALID_REQUEST, "A part of the filter does not say whose quotas it is about.");
+                return refuse(Errors.INVALID_REQUEST, "A filter component has no entity type.");
             }
             Optional<QuotaSubject> subject = QuotaSubject.named(component.entityType());
             if (subject.isEmpty()) {
                 return refuse(
                         Errors.UNSUPPORTED_VERSION,
-                        "There are no quotas of '" + component.entityType() + "', only of user, client-id and ip.");
+                        "Unsupported quota entity type '" + component.entityType()
+                                + "'. The supported types are user, client-id and ip.");
             }
             boolean known = component.matchType() >= EXACT && component.matchType() <= ANY;
             if (!known || (component.matchType() == EXACT) == (component.match() == null)) {
                 return refuse(
                         Errors.INVALID_REQUEST,
-                        "A filter matches 0 a name, 1 the default or 2 whatever is set, and only 0 has a name.");
+                        "The match type must be 0 (exact name), 1 (default) or 2 (any specified name), and only type"
+                                + " 0 takes a name.");
             }
             if (parts.put(subject.get(), match(component)) != null) {
                 return refuse(
-                        Errors.INVALID_REQUEST, "The filter names '" + component.entityType() + "' more than once.");
+                        Errors.INVALID_REQUEST,
+                        "Entity type '" + component.entityType() + "' appears more than once in the filter.");
             }
         }
         if (parts.containsKey(QuotaSubject.IP) && parts.size() > 1) {
-            return refuse(Errors.INVALID_REQUEST, "Quotas of an ip are not of a user or client-id as well.");
+            return refuse(Errors.INVALID_REQUEST, "The ip entity type cannot be combined with user or client-id.");
         }
         QuotaFilter filter = new QuotaFilter(parts, request.strict());
         List<EntryData> entries = new ArrayList<>();

@@ -31,11 +31,12 @@ final class DescribeClusterHandler implements ApiHandler<DescribeClusterRequestD
         DescribeClusterResponseData response = new DescribeClusterResponseData().setEndpointType(BROKERS);
         if (request.endpointType() == CONTROLLERS) {
             return Future.succeededFuture(response.setErrorCode(Errors.MISMATCHED_ENDPOINT_TYPE.code())
-                    .setErrorMessage("This is a broker: it has no controllers to tell of."));
+                    .setErrorMessage(
+                            "The request was sent to a broker endpoint, which cannot describe controller endpoints."));
         }
         if (request.endpointType() != BROKERS) {
             return Future.succeededFuture(response.setErrorCode(Errors.UNSUPPORTED_ENDPOINT_TYPE.code())
-                    .setErrorMessage("There is no endpoint type " + request.endpointType() + "."));
+                    .setErrorMessage("Unsupported endpoint type " + request.endpointType() + "."));
         }
         ClusterImage image = cluster.image();
         image.brokers().values().stream()

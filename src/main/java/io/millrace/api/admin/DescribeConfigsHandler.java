@@ -38,7 +38,7 @@ import org.apache.kafka.common.message.DescribeConfigsResponseData.DescribeConfi
  */
 final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsRequestData, DescribeConfigsResponseData> {
     private static final Outcome<List<DescribeConfigsResourceResult>> NAMED_TWICE =
-            Outcome.refused(Reason.INVALID_REQUEST, "A resource is named twice in one request.");
+            Outcome.refused(Reason.INVALID_REQUEST, "Duplicate resource in the request.");
 
     private final ConfigService configs;
     private final LoggerLevels loggers;
@@ -99,7 +99,8 @@ final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsRequestD
                         : broker(name).map(values -> results(values, request));
             case CLIENT_METRICS ->
                 name.isEmpty()
-                        ? Outcome.refused(Reason.INVALID_REQUEST, "Name a subscription to metrics of clients.")
+                        ? Outcome.refused(
+                                Reason.INVALID_REQUEST, "The client metrics subscription name must not be empty.")
                         : Outcome.done(results(configs.describeClientMetrics(name), request));
             case GROUP -> configs.describeGroup(name).map(values -> results(values, request));
             case BROKER_LOGGER ->
@@ -110,7 +111,7 @@ final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsRequestD
             default ->
                 Outcome.refused(
                         Reason.INVALID_REQUEST,
-                        "Configs of resource type " + resource.resourceType() + " are not supported here.");
+                        "Configs of resource type " + resource.resourceType() + " are not supported.");
         };
     }
 

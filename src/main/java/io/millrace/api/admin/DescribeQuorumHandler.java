@@ -58,7 +58,7 @@ final class DescribeQuorumHandler implements ApiHandler<DescribeQuorumRequestDat
         if (!topic.equals(METADATA_TOPIC) || index != 0) {
             return partition
                     .setErrorCode(Errors.UNKNOWN_TOPIC_OR_PARTITION.code())
-                    .setErrorMessage("The only quorum is that of " + METADATA_TOPIC + "-0.");
+                    .setErrorMessage("Only the quorum of " + METADATA_TOPIC + "-0 can be described.");
         }
         return partition
                 .setLeaderId(image.controllerId())

@@ -63,11 +63,11 @@ final class DescribeUserScramCredentialsHandler
         DescribeUserScramCredentialsResult result = new DescribeUserScramCredentialsResult().setUser(user);
         if (times > 1) {
             return result.setErrorCode(Errors.DUPLICATE_RESOURCE.code())
-                    .setErrorMessage("The user '" + user + "' is named " + times + " times in one request.");
+                    .setErrorMessage("User '" + user + "' appears " + times + " times in the request.");
         }
         if (credentials.isEmpty()) {
             return result.setErrorCode(Errors.RESOURCE_NOT_FOUND.code())
-                    .setErrorMessage("The user '" + user + "' has no SCRAM credentials.");
+                    .setErrorMessage("User '" + user + "' has no SCRAM credentials.");
         }
         return result.setCredentialInfos(credentials.stream()
                 .map(credential -> new CredentialInfo()

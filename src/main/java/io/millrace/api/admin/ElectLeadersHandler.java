@@ -54,7 +54,8 @@ final class ElectLeadersHandler implements ApiHandler<ElectLeadersRequestData, E
 
     private static ElectLeadersResponseData unknownType(ElectLeadersRequestData request) {
         short error = Errors.INVALID_REQUEST.code();
-        String message = "There is no election type " + request.electionType() + ", only 0 preferred and 1 unclean.";
+        String message = "Unknown election type " + request.electionType()
+                + ". The valid types are 0 (preferred) and 1 (unclean).";
         ElectLeadersResponseData response = new ElectLeadersResponseData().setErrorCode(error);
         if (request.topicPartitions() != null) {
             request.topicPartitions()

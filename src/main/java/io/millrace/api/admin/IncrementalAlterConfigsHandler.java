@@ -58,11 +58,13 @@ final class IncrementalAlterConfigsHandler
                 accepted.add(new Alteration(resource.resourceType(), resource.resourceName(), operations.get(), false));
             } else {
                 response.responses()
-                        .add(new AlterConfigsResourceResponse()
-                                .setResourceType(resource.resourceType())
-                                .setResourceName(resource.resourceName())
-                                .setErrorCode(Errors.INVALID_REQUEST.code())
-                                .setErrorMessage("An operation must be 0 set, 1 delete, 2 append or 3 subtract."));
+                        .add(
+                                new AlterConfigsResourceResponse()
+                                        .setResourceType(resource.resourceType())
+                                        .setResourceName(resource.resourceName())
+                                        .setErrorCode(Errors.INVALID_REQUEST.code())
+                                        .setErrorMessage(
+                                                "The config operation must be 0 (SET), 1 (DELETE), 2 (APPEND) or 3 (SUBTRACT)."));
             }
         }
         return alterations.alter(accepted, request.validateOnly()).map(refusals -> {

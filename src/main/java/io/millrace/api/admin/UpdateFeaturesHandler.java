@@ -37,8 +37,10 @@ final class UpdateFeaturesHandler implements ApiHandler<UpdateFeaturesRequestDat
 
     private static String refusal(String feature) {
         short level = Features.level(feature);
-        return "Nothing was changed: this broker has "
-                + (level == 0 ? "no feature " + feature : "the feature " + feature + " at level " + level + " only")
+        return "No features were updated: this broker "
+                + (level == 0
+                        ? "does not support feature " + feature
+                        : "supports feature " + feature + " only at level " + level)
                 + ".";
     }
 }

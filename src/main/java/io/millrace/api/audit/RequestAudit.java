@@ -85,7 +85,7 @@ public final class RequestAudit implements ApiWatch {
             try {
                 read(context, key, request, answer);
             } catch (RuntimeException bug) { // The client gets its answer nevertheless.
-                log.error("{}: no event about a request {}", context.clientAddress(), key, bug);
+                log.error("{}: failed to create the audit event for a {} request", context.clientAddress(), key, bug);
             }
         }
     }

@@ -48,7 +48,7 @@ final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequestData, Api
     @Override
     public Future<ApiVersionsResponseData> handle(RequestContext context, ApiVersionsRequestData request) {
         if (context.sasl().isUnderWay()) {
-            context.closeConnection("it asked for versions in the midst of its login");
+            context.closeConnection("unexpected ApiVersions request during SASL authentication");
             return Future.succeededFuture(new ApiVersionsResponseData().setErrorCode(Errors.ILLEGAL_SASL_STATE.code()));
         }
         Errors refusal = refusal(context.apiVersion(), request);

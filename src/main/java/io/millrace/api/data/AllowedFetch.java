@@ -25,13 +25,13 @@ import java.util.Optional;
  */
 record AllowedFetch(FetchService service, ClusterView cluster) {
     private static final Refusal REFUSED =
-            new Refusal(Refusal.Reason.TOPIC_NOT_ALLOWED, "The client may not read this topic.");
+            new Refusal(Refusal.Reason.TOPIC_NOT_ALLOWED, "The client is not authorized to read this topic.");
 
     /**
      * To who may not see a topic, its id is one that nobody has. Who has read it in this session knows better, and hears that the right is
      * gone: a consumer that is told of an unknown id drops the topic, and looks for it again only minutes after the right is back.
      */
-    private static final Refusal UNKNOWN = new Refusal(Refusal.Reason.UNKNOWN_TOPIC_ID, "No topic has this id.");
+    private static final Refusal UNKNOWN = new Refusal(Refusal.Reason.UNKNOWN_TOPIC_ID, "The topic ID does not exist.");
 
     Future<List<Outcome<FetchedPartition>>> fetch(
             Access access, boolean byId, List<FetchTarget> targets, FetchCommand command) {

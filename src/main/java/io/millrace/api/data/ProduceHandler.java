@@ -50,7 +50,7 @@ final class ProduceHandler implements ApiHandler<ProduceRequestData, ProduceResp
     private static final ByteBuffer NO_RECORDS = ByteBuffer.allocate(0);
 
     private static final Refusal NOT_ALLOWED =
-            new Refusal(Refusal.Reason.TOPIC_NOT_ALLOWED, "The client may not write to this topic.");
+            new Refusal(Refusal.Reason.TOPIC_NOT_ALLOWED, "The client is not authorized to write to this topic.");
 
     private final ProduceService service;
     private final ClusterView cluster;
@@ -134,7 +134,7 @@ final class ProduceHandler implements ApiHandler<ProduceRequestData, ProduceResp
 
     private static Optional<Refusal> refusal(short version, TopicProduceData topic, ByteBuffer records) {
         if (version >= TOPIC_IDS_SINCE && topic.topicId().equals(Uuid.ZERO_UUID)) {
-            return Optional.of(new Refusal(Refusal.Reason.UNKNOWN_TOPIC_ID, "the topic id is zero"));
+            return Optional.of(new Refusal(Refusal.Reason.UNKNOWN_TOPIC_ID, "the topic ID is zero"));
         }
         return ProducedRecords.refusal(records, version);
     }
@@ -243,8 +243,8 @@ final class ProduceHandler implements ApiHandler<ProduceRequestData, ProduceResp
         for (TopicProduceResponse topic : response.responses()) {
             for (PartitionProduceResponse partition : topic.partitionResponses()) {
                 if (partition.errorCode() != Errors.NONE.code()) {
-                    return Optional.of("produce with acks=0 to " + topic.name() + "-" + partition.index() + " failed: "
-                            + Errors.forCode(partition.errorCode()) + ", " + partition.errorMessage());
+                    return Optional.of("produce request with acks=0 to " + topic.name() + "-" + partition.index()
+                            + " failed: " + Errors.forCode(partition.errorCode()) + ", " + partition.errorMessage());
                 }
             }
         }

@@ -33,7 +33,7 @@ final class ProducedRecords {
         if (records.remaining() < HEADER_BYTES) {
             return refuse(
                     Reason.INVALID_RECORD,
-                    "a produce request must have one record batch for each partition, this one has "
+                    "a produce request must contain one record batch per partition, but this partition has only "
                             + records.remaining() + " bytes");
         }
         byte magic = records.get(start + MAGIC_POSITION);
@@ -41,14 +41,14 @@ final class ProducedRecords {
         if (magic < 0 || magic > MAGIC || batchBytes < HEADER_BYTES) {
             return refuse(
                     Reason.CORRUPT_MESSAGE,
-                    "the record batch is damaged: it says that it has magic " + magic + " and " + batchBytes
+                    "the record batch is corrupt: its header has magic " + magic + " and a size of " + batchBytes
                             + " bytes");
         }
         if (magic != MAGIC) {
             return refuse(
                     Reason.INVALID_RECORD,
-                    "record batches must have magic 2, this one has " + magic
-                            + ": use a client of version 0.11 or later");
+                    "record batches must have magic 2, but this batch has magic " + magic
+                            + "; use a client of version 0.11 or later");
         }
         if (batchBytes != records.remaining()) {
             return refuse(
@@ -56,8 +56,9 @@ final class ProducedRecords {
                     batchBytes < records.remaining() && !crcIsValid(records, (int) batchBytes)
                             ? Reason.CORRUPT_MESSAGE
                             : Reason.INVALID_RECORD,
-                    "a produce request must have exactly one whole record batch for each partition; the first has "
-                            + batchBytes + " bytes of " + records.remaining());
+                    "a produce request must contain exactly one complete record batch per partition, but the"
+                            + " first batch has " + batchBytes + " bytes and the partition data has "
+                            + records.remaining());
         }
         return attributesRefusal(records.getShort(start + ATTRIBUTES_POSITION), version);
     }
@@ -72,7 +73,8 @@ final class ProducedRecords {
         if ((attributes & COMPRESSION_MASK) == ZSTD && version < ZSTD_SINCE_VERSION) {
             return refuse(
                     Reason.UNSUPPORTED_COMPRESSION_TYPE,
-                    "zstd needs produce version " + ZSTD_SINCE_VERSION + ", the request has version " + version);
+                    "zstd compression requires produce request version " + ZSTD_SINCE_VERSION
+                            + " or later, but the request has version " + version);
         }
         return Optional.empty();
     }

@@ -39,7 +39,7 @@ final class ConsumerGroupDescribeHandler
     private static final byte CONSUMER_MEMBER = 1;
 
     private static final Refusal NO_GROUP_ID =
-            new Refusal(Refusal.Reason.INVALID_GROUP_ID, "A group id must not be empty.");
+            new Refusal(Refusal.Reason.INVALID_GROUP_ID, "The group ID must not be empty.");
 
     private final GroupService groups;
     private final ClusterView cluster;
@@ -88,7 +88,8 @@ final class ConsumerGroupDescribeHandler
         return seen
                 ? group
                 : group.setErrorCode(Errors.TOPIC_AUTHORIZATION_FAILED.code())
-                        .setErrorMessage("The group uses topics that " + context.principal() + " may not describe.")
+                        .setErrorMessage(
+                                "The group uses topics that " + context.principal() + " is not authorized to describe.")
                         .setMembers(List.of());
     }
 

@@ -101,6 +101,8 @@ final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorRequestD
     }
 
     private static String message(byte keyType) {
-        return keyType == SHARE ? "This broker has no share groups." : "There is no coordinator type " + keyType + ".";
+        return keyType == SHARE
+                ? "This broker does not support share groups."
+                : "Unknown coordinator type " + keyType + ".";
     }
 }

@@ -32,9 +32,11 @@ final class AcknowledgementBatches {
 
     void add(long first, long last, List<Byte> types) {
         if (first > last) {
-            wrong = "Offset " + first + " does not come before " + last + ".";
+            wrong = "The first offset " + first + " of an acknowledgement batch is greater than its last offset " + last
+                    + ".";
         } else if (first < next) {
-            wrong = "Offset " + first + " comes behind " + (next - 1) + ": acknowledgements must ascend.";
+            wrong = "Acknowledgement batches must be in ascending order, but offset " + first + " follows offset "
+                    + (next - 1) + ".";
         } else if (types.isEmpty()) {
             wrong = "Offsets " + first + " to " + last + " have no acknowledge type.";
         } else if (types.size() > 1 && types.size() != last - first + 1) {
@@ -63,9 +65,9 @@ final class AcknowledgementBatches {
         boolean known = type >= 0 && type < TYPES.size();
         boolean renew = known && TYPES.get(type) == Verdict.RENEW;
         if (!known || (renew && !knowsRenew)) {
-            wrong = "There is no acknowledge type " + type + ".";
+            wrong = "Unknown acknowledge type " + type + ".";
         } else if (renew && !saysRenew) {
-            wrong = "A renewal must be announced with IsRenewAck.";
+            wrong = "A RENEW acknowledgement requires IsRenewAck to be set.";
         } else {
             said.add(new Acknowledgement(first, last, TYPES.get(type)));
         }

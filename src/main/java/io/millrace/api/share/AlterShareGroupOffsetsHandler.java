@@ -27,7 +27,7 @@ import org.apache.kafka.common.message.AlterShareGroupOffsetsResponseData.AlterS
 final class AlterShareGroupOffsetsHandler
         implements ApiHandler<AlterShareGroupOffsetsRequestData, AlterShareGroupOffsetsResponseData> {
     private static final Refusal NOT_ALLOWED =
-            new Refusal(Refusal.Reason.TOPIC_NOT_ALLOWED, "The client may not read this topic.");
+            new Refusal(Refusal.Reason.TOPIC_NOT_ALLOWED, "The client is not authorized to read this topic.");
 
     private final ShareOffsets offsets;
     private final ClusterView cluster;

@@ -46,8 +46,8 @@ final class ShareAcknowledgeHandler implements ApiHandler<ShareAcknowledgeReques
                 || request.groupId().isEmpty()
                 || request.memberId() == null
                 || request.memberId().isEmpty()) {
-            return Future.succeededFuture(
-                    refused(new Refusal(Refusal.Reason.INVALID_REQUEST, "Group id and member id must not be empty.")));
+            return Future.succeededFuture(refused(
+                    new Refusal(Refusal.Reason.INVALID_REQUEST, "The group ID and the member ID must not be empty.")));
         }
         Map<SharePlace, Optional<Refusal>> answers = new LinkedHashMap<>();
         ShareRequest command = command(context, request, answers);

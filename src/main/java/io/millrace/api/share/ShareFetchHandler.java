@@ -89,10 +89,10 @@ final class ShareFetchHandler implements ApiHandler<ShareFetchRequestData, Share
 
     private static Optional<String> contradiction(ShareFetchRequestData request) {
         if (request.groupId() == null || request.groupId().isEmpty()) {
-            return Optional.of("A group id must not be empty.");
+            return Optional.of("The group ID must not be empty.");
         }
         if (request.memberId() == null || request.memberId().isEmpty()) {
-            return Optional.of("A member id must not be empty.");
+            return Optional.of("The member ID must not be empty.");
         }
         boolean wants = request.maxBytes() != 0
                 || request.minBytes() != 0
@@ -100,8 +100,8 @@ final class ShareFetchHandler implements ApiHandler<ShareFetchRequestData, Share
                 || request.maxWaitMs() != 0;
         return request.isRenewAck() && wants
                 ? Optional.of(
-                        "A request that renews locks gets no records: MaxBytes, MinBytes, MaxRecords and MaxWaitMs"
-                                + " must be 0.")
+                        "A request that renews acquisition locks cannot fetch records: MaxBytes, MinBytes, MaxRecords"
+                                + " and MaxWaitMs must be 0.")
                 : Optional.empty();
     }
 

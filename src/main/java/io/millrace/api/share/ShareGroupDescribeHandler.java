@@ -30,7 +30,7 @@ import org.apache.kafka.common.protocol.Errors;
 final class ShareGroupDescribeHandler
         implements ApiHandler<ShareGroupDescribeRequestData, ShareGroupDescribeResponseData> {
     private static final Refusal NO_GROUP_ID =
-            new Refusal(Refusal.Reason.INVALID_GROUP_ID, "A group id must not be empty.");
+            new Refusal(Refusal.Reason.INVALID_GROUP_ID, "The group ID must not be empty.");
 
     private final GroupService groups;
     private final ClusterView cluster;
@@ -78,7 +78,8 @@ final class ShareGroupDescribeHandler
         return seen
                 ? group
                 : group.setErrorCode(Errors.TOPIC_AUTHORIZATION_FAILED.code())
-                        .setErrorMessage("The group uses topics that " + context.principal() + " may not describe.")
+                        .setErrorMessage(
+                                "The group uses topics that " + context.principal() + " is not authorized to describe.")
                         .setMembers(List.of());
     }
 

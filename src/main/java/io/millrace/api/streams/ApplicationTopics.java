@@ -37,14 +37,14 @@ final class ApplicationTopics {
                         .filter(name -> !context.may(CREATE, TOPIC, name))
                         .toList();
         if (!forbidden.isEmpty()) {
-            return Future.succeededFuture(Optional.of("Unauthorized to CREATE on topics "
-                    + String.join(", ", forbidden) + ". Let " + context.principal()
-                    + " create topics with the application.id as their prefix, or create them yourself."));
+            return Future.succeededFuture(Optional.of("Unauthorized to CREATE on topics " + String.join(", ", forbidden)
+                    + ". Grant " + context.principal()
+                    + " CREATE on topics prefixed with the application.id, or create the topics manually."));
         }
         int partitions = missing.stream().mapToInt(InternalTopic::partitions).sum();
         if (!context.mayChange(partitions, true)) {
             return Future.succeededFuture(Optional.of("Creation failed: " + context.principal()
-                    + " has used up its quota of partitions to create; they are created later."));
+                    + " has exceeded its partition creation quota. The topics will be created later."));
         }
         return topics.create(missing.stream().map(ApplicationTopics::command).toList(), false)
                 .map(outcomes -> complaint(missing, outcomes));

@@ -46,7 +46,7 @@ final class StreamsGroupDescribeHandler
         implements ApiHandler<StreamsGroupDescribeRequestData, StreamsGroupDescribeResponseData> {
     private static final byte NOT_STORED = 1;
     private static final Refusal NO_GROUP_ID =
-            new Refusal(Refusal.Reason.INVALID_GROUP_ID, "A group id must not be empty.");
+            new Refusal(Refusal.Reason.INVALID_GROUP_ID, "The group ID must not be empty.");
 
     private final GroupService groups;
 
@@ -95,7 +95,8 @@ final class StreamsGroupDescribeHandler
                 : new DescribedGroup()
                         .setGroupId(group.groupId())
                         .setErrorCode(Errors.TOPIC_AUTHORIZATION_FAILED.code())
-                        .setErrorMessage("The group uses topics that " + context.principal() + " may not describe.");
+                        .setErrorMessage("The group uses topics that " + context.principal()
+                                + " is not authorized to describe.");
     }
 
     private static Stream<String> topics(StreamsTopology topology) {

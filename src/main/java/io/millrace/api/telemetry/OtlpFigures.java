@@ -32,7 +32,7 @@ final class OtlpFigures {
             bytes = unpacked.readNBytes(MOST_BYTES + 1);
         }
         if (bytes.length > MOST_BYTES) {
-            throw new IOException("more than " + MOST_BYTES + " bytes when unpacked");
+            throw new IOException("the decompressed payload exceeds " + MOST_BYTES + " bytes");
         }
         Map<String, Figure> figures = new LinkedHashMap<>();
         MetricsData.parseFrom(bytes)

@@ -72,8 +72,9 @@ final class PushTelemetryHandler implements ApiHandler<PushTelemetryRequestData,
     private PushTelemetryResponseData dropped(RequestContext context) {
         if (!warned.getAndSet(true)) {
             log.warn(
-                    "{}: dropping client metrics: the broker keeps those of 1,000 clients, in a 32nd of its heap. Narrow the"
-                            + " client metrics subscriptions, or give the broker more heap. This is logged once.",
+                    "{}: dropping client metrics: the broker stores metrics for at most 1,000 clients, in at most"
+                            + " 1/32 of its heap. Narrow the client metrics subscriptions, or increase the heap. This"
+                            + " message is logged only once.",
                     context.clientAddress());
         }
         return new PushTelemetryResponseData();
@@ -85,7 +86,7 @@ final class PushTelemetryHandler implements ApiHandler<PushTelemetryRequestData,
 
     private static Future<PushTelemetryResponseData> refuse(RequestContext context, Throwable failure) {
         if (failure instanceof IOException || failure instanceof RuntimeException) {
-            log.info("{}: its figures cannot be read: {}", context.clientAddress(), failure.getMessage());
+            log.info("{}: failed to decode client metrics: {}", context.clientAddress(), failure.getMessage());
             return answer(Errors.INVALID_RECORD);
         }
         return Future.failedFuture(failure);

@@ -49,7 +49,7 @@ final class CreatePartitionsHandler implements ApiHandler<CreatePartitionsReques
                 .forEach(twice::add);
         twice.forEach(name -> response.results()
                 .add(result(name, Errors.INVALID_REQUEST)
-                        .setErrorMessage("Topic '" + name + "' is named twice in one request.")));
+                        .setErrorMessage("Topic '" + name + "' appears more than once in the request.")));
         List<AddPartitions> commands = new ArrayList<>();
         for (CreatePartitionsTopic topic : request.topics()) {
             String name = topic.name();

@@ -61,7 +61,8 @@ final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequestData, C
                 .filter(name -> !seen.add(name))
                 .forEach(twice::add);
         twice.forEach(name -> response.topics()
-                .add(failed(name, Errors.INVALID_REQUEST, "Topic '" + name + "' is named twice in one request.")));
+                .add(failed(
+                        name, Errors.INVALID_REQUEST, "Topic '" + name + "' appears more than once in the request.")));
         boolean everywhere = context.access().allowsOnCluster(CREATE);
         List<CreateTopic> commands = new ArrayList<>();
         for (CreatableTopic topic : request.topics()) {
@@ -104,13 +105,15 @@ final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequestData, C
             return Optional.of(failed(
                     topic.name(),
                     Errors.INVALID_REQUEST,
-                    "Topic '" + topic.name() + "' is Kafka's own and cannot be created."));
+                    "Topic '" + topic.name() + "' is reserved for internal use by Kafka and cannot be created."));
         }
         Set<Integer> partitions = new HashSet<>();
         return topic.assignments().stream().allMatch(assignment -> partitions.add(assignment.partitionIndex()))
                 ? Optional.empty()
                 : Optional.of(failed(
-                        topic.name(), Errors.INVALID_REPLICA_ASSIGNMENT, "Replicas of a partition are given twice."));
+                        topic.name(),
+                        Errors.INVALID_REPLICA_ASSIGNMENT,
+                        "The replica assignment lists a partition more than once."));
     }
 
     private static CreateTopic command(CreatableTopic topic) {

@@ -91,14 +91,14 @@ final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequestData, D
     private static Optional<Refusal> complaint(DeleteTopicState wanted, long mentions) {
         boolean hasId = !wanted.topicId().equals(Uuid.ZERO_UUID);
         if (wanted.name() == null && !hasId) {
-            return invalid("Neither a name nor an id of a topic is given.");
+            return invalid("Neither a topic name nor a topic ID was specified.");
         }
         if (wanted.name() != null && hasId) {
-            return invalid("Both a name and an id of a topic are given: give one of them.");
+            return invalid("Specify either a topic name or a topic ID, not both.");
         }
         return mentions == 1
                 ? Optional.empty()
-                : invalid("This topic is named more than once in one request and stays.");
+                : invalid("The topic appears more than once in the request and was not deleted.");
     }
 
     private static Optional<Refusal> invalid(String message) {

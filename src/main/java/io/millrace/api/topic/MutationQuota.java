@@ -18,8 +18,8 @@ final class MutationQuota {
     private static final short CREATE_PARTITIONS_SINCE = 3;
 
     /** Why a topic stays as it is. */
-    static final Refusal USED_UP = new Refusal(
-            Reason.THROTTLED, "The quota controller_mutation_rate of this client is used up: try again later.");
+    static final Refusal USED_UP =
+            new Refusal(Reason.THROTTLED, "The client has exceeded its controller_mutation_rate quota. Retry later.");
 
     private final ClusterView cluster;
     private final ConfigService configs;

@@ -80,8 +80,12 @@ final class AddPartitionsToTxnHandler
         List<Optional<Refusal>> refusals = partitions.stream()
                 .map(partition -> Optional.of(
                         context.may(WRITE, TOPIC, partition.topic())
-                                ? new Refusal(Reason.OPERATION_NOT_ATTEMPTED, "Another topic is refused.")
-                                : new Refusal(Reason.TOPIC_NOT_ALLOWED, "The client may not write to this topic.")))
+                                ? new Refusal(
+                                        Reason.OPERATION_NOT_ATTEMPTED,
+                                        "The operation was not attempted, because authorization failed for another topic.")
+                                : new Refusal(
+                                        Reason.TOPIC_NOT_ALLOWED,
+                                        "The client is not authorized to write to this topic.")))
                 .toList();
         return Future.succeededFuture(results(partitions, refusals, context.apiVersion()));
     }
@@ -90,7 +94,7 @@ final class AddPartitionsToTxnHandler
             AddPartitionsToTxnTransaction transaction, short version) {
         List<TopicPartition> partitions = partitions(transaction.topics());
         if (transaction.transactionalId().isEmpty()) {
-            Refusal refusal = new Refusal(Refusal.Reason.INVALID_REQUEST, "A transactional id cannot be empty.");
+            Refusal refusal = new Refusal(Refusal.Reason.INVALID_REQUEST, "The transactional ID must not be empty.");
             return Future.succeededFuture(results(
                     partitions,
                     partitions.stream().map(each -> Optional.of(refusal)).toList(),

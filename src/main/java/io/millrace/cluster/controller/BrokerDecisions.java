@@ -44,7 +44,9 @@ public final class BrokerDecisions {
         if (!cluster.isEmpty() && !start.clusterId().isEmpty() && !cluster.equals(start.clusterId())) {
             return refuse(
                     Reason.INCONSISTENT_CLUSTER_ID,
-                    "The log directories of node %d belong to cluster %s, but this is cluster %s. Give the node other directories with log.dirs, or the cluster's own address with cluster."
+                    ("The log directories of broker %d belong to cluster %s, but this is cluster %s. Set log.dirs"
+                                    + " to different directories, or set 'cluster' to the addresses of the cluster that they belong"
+                                    + " to.")
                             .formatted(start.nodeId(), start.clusterId(), cluster));
         }
         Optional<BrokerRegistration> before =
@@ -56,7 +58,12 @@ public final class BrokerDecisions {
         if (onlyHere > 0 && !before.map(BrokerRegistration::incarnation).equals(Optional.of(RESTORED))) {
             return refuse(
                     Reason.INVALID_REQUEST,
-                    "Node %d starts with new directories, but the only up-to-date copies of %d partitions were on its old ones. Start it with those. If they are lost, give up first what only they had: in the console, the page of broker %d lists these partitions under 'Its disk is lost', and each can begin anew. 'millrace partition reassign' to a node that runs, then 'millrace partition elect --unclean', does the same. What is in an object store stays."
+                    ("Broker %d is starting with new log directories, but its previous directories hold the only"
+                                    + " up-to-date replicas of %d partitions. Start it with the previous directories. If they are"
+                                    + " lost, you must first accept the loss of that data: the console page of broker %d lists"
+                                    + " these partitions under 'Replace a lost disk', where you can reset each one."
+                                    + " Alternatively, run 'millrace partition reassign' to move them to a running broker, then"
+                                    + " 'millrace partition elect --unclean'. Data in remote storage is kept.")
                             .formatted(start.nodeId(), onlyHere, start.nodeId()));
         }
         BrokerRegistration registered = new BrokerRegistration(
@@ -104,13 +111,14 @@ public final class BrokerDecisions {
             return unknown(nodeId);
         }
         if (broker.state() != State.FENCED) {
-            return refuse(Reason.INVALID_REQUEST, "Node " + nodeId + " is running: stop it first.");
+            return refuse(Reason.INVALID_REQUEST, "Broker " + nodeId + " is still running. Stop it first.");
         }
         long replicas = replicasOn(state.image(), nodeId);
         if (replicas > 0) {
             return refuse(
                     Reason.INVALID_REQUEST,
-                    "Node %d has replicas of %d partitions: move them away first (millrace node drain %d)."
+                    ("Broker %d still hosts replicas of %d partitions. Reassign them first with 'millrace node"
+                                    + " drain %d'.")
                             .formatted(nodeId, replicas, nodeId));
         }
         return new Decision<>(List.of(new BrokerUnregistered(nodeId)), Outcome.done(broker));
@@ -198,7 +206,7 @@ public final class BrokerDecisions {
     }
 
     private static <T> Decision<Outcome<T>> unknown(int nodeId) {
-        return refuse(Reason.BROKER_ID_NOT_REGISTERED, "There is no node " + nodeId + " in this cluster.");
+        return refuse(Reason.BROKER_ID_NOT_REGISTERED, "Broker " + nodeId + " is not registered in this cluster.");
     }
 
     private static <T> Decision<Outcome<T>> refuse(Reason reason, String message) {

@@ -59,7 +59,8 @@ final class ConfigDecisions {
         if (name.isEmpty() || name.length() > MAX_GROUP_ID_CHARS) {
             return Outcome.refused(
                     Reason.INVALID_REQUEST,
-                    "A subscription to metrics of clients needs a name of 1 to " + MAX_GROUP_ID_CHARS + " characters.");
+                    "The name of a client metrics subscription must be 1 to " + MAX_GROUP_ID_CHARS
+                            + " characters long.");
         }
         Map<String, String> before = image.dynamicConfigs().clientMetrics().getOrDefault(name, Map.of());
         Outcome<Map<String, String>> after = operate(
@@ -80,7 +81,8 @@ final class ConfigDecisions {
 
     private Outcome<MetadataChange> alterTopic(ClusterImage image, String name, AlterConfig command) {
         if (name.isEmpty()) {
-            return Outcome.refused(Reason.INVALID_REQUEST, "There are no default configs of all topics: name a topic.");
+            return Outcome.refused(
+                    Reason.INVALID_REQUEST, "Default configs are not supported for topics. Specify a topic name.");
         }
         Optional<String> badName = TopicNames.complaint(name);
         if (badName.isPresent()) {
@@ -88,7 +90,7 @@ final class ConfigDecisions {
         }
         Optional<TopicRegistration> found = image.topic(name);
         if (found.isEmpty()) {
-            return Outcome.refused(Reason.UNKNOWN_TOPIC_OR_PARTITION, "There is no topic '" + name + "'.");
+            return Outcome.refused(Reason.UNKNOWN_TOPIC_OR_PARTITION, "Topic '" + name + "' does not exist.");
         }
         BrokerConfig broker = EffectiveConfigs.ofBroker(startup, image);
         Map<String, String> before = found.get().overrides();
@@ -109,12 +111,14 @@ final class ConfigDecisions {
 
     private Outcome<MetadataChange> alterGroup(ClusterImage image, String groupId, AlterConfig command) {
         if (groupId.isEmpty()) {
-            return Outcome.refused(Reason.INVALID_REQUEST, "There are no default configs of all groups: name a group.");
+            return Outcome.refused(
+                    Reason.INVALID_REQUEST, "Default configs are not supported for groups. Specify a group ID.");
         }
         if (groupId.length() > MAX_GROUP_ID_CHARS) {
             return Outcome.refused(
                     Reason.INVALID_REQUEST,
-                    "A group id has at most " + MAX_GROUP_ID_CHARS + " characters, this one " + groupId.length() + ".");
+                    "The group ID must be at most " + MAX_GROUP_ID_CHARS + " characters long, but has "
+                            + groupId.length() + ".");
         }
         BrokerConfig broker = EffectiveConfigs.ofBroker(startup, image);
         Map<String, String> before = image.dynamicConfigs().groups().getOrDefault(groupId, Map.of());
@@ -131,7 +135,7 @@ final class ConfigDecisions {
 
     private Outcome<MetadataChange> alterBroker(ClusterImage image, int nodeId, AlterConfig command) {
         if (nodeId != ClusterImage.CLUSTER_DEFAULT && !image.brokers().containsKey(nodeId)) {
-            return Outcome.refused(Reason.INVALID_REQUEST, "There is no broker " + nodeId + " in this cluster.");
+            return Outcome.refused(Reason.INVALID_REQUEST, "Broker " + nodeId + " is not registered in this cluster.");
         }
         for (ConfigOperation operation : command.operations()) {
             if (operation.kind() == ConfigOperation.Kind.DELETE) {
@@ -144,7 +148,8 @@ final class ConfigDecisions {
             if (!key.get().isDynamic()) {
                 return Outcome.refused(
                         Reason.INVALID_REQUEST,
-                        operation.key() + " cannot be changed while the node runs: set it at the start.");
+                        operation.key()
+                                + " cannot be updated dynamically. Set it in the broker configuration and restart the broker.");
             }
         }
         Map<String, String> before = image.dynamicConfigs().brokers().getOrDefault(nodeId, Map.of());
@@ -165,8 +170,9 @@ final class ConfigDecisions {
             if (tiered.isPresent()) {
                 return Outcome.refused(
                         Reason.INVALID_CONFIG,
-                        "Topic " + tiered.get() + " keeps records in the object store and would be compacted by that"
-                                + " default: set cleanup.policy=delete for each such topic first.");
+                        "Topic " + tiered.get()
+                                + " uses tiered storage, and this default would enable compaction for it. Set"
+                                + " cleanup.policy=delete on every tiered topic first.");
             }
         }
         return after.map(overrides -> new BrokerConfigChanged(nodeId, overrides));
@@ -196,14 +202,14 @@ final class ConfigDecisions {
         Set<String> seen = new HashSet<>();
         for (ConfigOperation operation : command.operations()) {
             if (!seen.add(operation.key())) {
-                return Outcome.refused(Reason.INVALID_REQUEST, "Config " + operation.key() + " is named twice.");
+                return Outcome.refused(Reason.INVALID_REQUEST, "Duplicate config key " + operation.key() + ".");
             }
             if (operation.kind() == ConfigOperation.Kind.DELETE) {
                 after.remove(operation.key());
                 continue;
             }
             if (operation.value().isEmpty()) {
-                return Outcome.refused(Reason.INVALID_REQUEST, "Config " + operation.key() + " needs a value.");
+                return Outcome.refused(Reason.INVALID_REQUEST, "Config " + operation.key() + " requires a value.");
             }
             String value = operation.value().get();
             if (operation.kind() != ConfigOperation.Kind.SET
@@ -212,8 +218,7 @@ final class ConfigDecisions {
                             .isEmpty()) {
                 return Outcome.refused(
                         Reason.INVALID_CONFIG,
-                        "Config " + operation.key()
-                                + " is not a list, so nothing can be added to it or taken from it.");
+                        "Config " + operation.key() + " is not a list, so it does not support APPEND or SUBTRACT.");
             }
             String altered =
                     operation.kind() == ConfigOperation.Kind.SET ? value : listAfter(operation, value, effective);

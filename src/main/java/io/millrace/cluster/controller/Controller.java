@@ -149,7 +149,7 @@ public final class Controller {
     private Outcome<TopicRegistration> delete(ClusterImage image, TopicSelector selector, Set<TopicId> repeated) {
         if (!startup.deleteTopicEnable()) {
             return Outcome.refused(
-                    Reason.TOPIC_DELETION_DISABLED, "Topics cannot be deleted here: delete.topic.enable is false.");
+                    Reason.TOPIC_DELETION_DISABLED, "Topic deletion is disabled: delete.topic.enable is false.");
         }
         return selector.find(image).map(topic -> delete(topic, repeated)).orElseGet(() -> unknown(selector));
     }
@@ -158,23 +158,22 @@ public final class Controller {
         if (repeated.contains(topic.id())) {
             return Outcome.refused(
                     Reason.INVALID_REQUEST,
-                    "Topic '" + topic.name() + "' is named more than once in one request and stays.");
+                    "Topic '" + topic.name() + "' appears more than once in the request and was not deleted.");
         }
         return topic.name().equals(InternalTopics.AUDIT) && startup.audit().toTopic()
                 ? Outcome.refused(
                         Reason.TOPIC_NOT_ALLOWED,
-                        topic.name() + " is the audit trail and cannot be deleted. Its events go by themselves after"
-                                + " retention.ms.")
+                        topic.name() + " is the audit log and cannot be deleted. Its events expire after retention.ms.")
                 : Outcome.done(topic);
     }
 
     private static Outcome<TopicRegistration> unknown(TopicSelector selector) {
         if (selector instanceof TopicSelector.ById byId) {
-            return Outcome.refused(Reason.UNKNOWN_TOPIC_ID, "There is no topic with id " + byId.id() + ".");
+            return Outcome.refused(Reason.UNKNOWN_TOPIC_ID, "Topic ID " + byId.id() + " does not exist.");
         }
         return Outcome.refused(
                 Reason.UNKNOWN_TOPIC_OR_PARTITION,
-                "There is no topic '" + ((TopicSelector.ByName) selector).name() + "'.");
+                "Topic '" + ((TopicSelector.ByName) selector).name() + "' does not exist.");
     }
 
     private static long added(ClusterState state, AddPartitions command) {
@@ -216,7 +215,8 @@ public final class Controller {
     private <T> Decision<List<Outcome<T>>> refuseAll(List<?> commands, long partitions) {
         Outcome<T> refused = Outcome.refused(
                 Reason.POLICY_VIOLATION,
-                "%d partitions in one request are too many: at most %d at a time. A broker holds at most %d replicas in total (%s)."
+                ("Too many partitions in one request: %d, but the maximum is %d. A broker can host at most %d"
+                                + " replicas in total (%s).")
                         .formatted(
                                 partitions,
                                 MAX_PARTITIONS_PER_COMMAND,

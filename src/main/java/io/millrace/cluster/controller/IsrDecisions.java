@@ -38,7 +38,7 @@ public final class IsrDecisions {
             return unchanged(new IsrOutcome.Stale(current));
         }
         if (!isr.contains(proposal.leader()) || new HashSet<>(isr).size() != isr.size()) {
-            return refuse(Reason.INVALID_REQUEST, "an in-sync set has its leader in it and names nobody twice");
+            return refuse(Reason.INVALID_REQUEST, "the ISR must include the leader and must not contain duplicates");
         }
         for (IsrMember member : proposal.isr()) {
             Optional<String> complaint = complaint(state.image().brokers(), current, member);
@@ -94,17 +94,17 @@ public final class IsrDecisions {
         int node = member.nodeId();
         BrokerRegistration broker = brokers.get(node);
         if (!partition.replicas().contains(node)) {
-            return Optional.of("node " + node + " is no replica of the partition");
+            return Optional.of("broker " + node + " is not a replica of the partition");
         }
         if (broker == null) {
-            return Optional.of("node " + node + " is not registered");
+            return Optional.of("broker " + node + " is not registered");
         }
         if (node != partition.leader() && !broker.active()) {
-            return Optional.of("node " + node + " is " + broker.state());
+            return Optional.of("broker " + node + " is " + broker.state());
         }
         if (member.brokerEpoch() != IsrMember.ANY_EPOCH && member.brokerEpoch() != broker.brokerEpoch()) {
-            return Optional.of("node " + node + " has started again since: its epoch is " + broker.brokerEpoch()
-                    + ", the leader counted on " + member.brokerEpoch());
+            return Optional.of("broker " + node + " has restarted: its broker epoch is " + broker.brokerEpoch()
+                    + ", but the leader expected " + member.brokerEpoch());
         }
         return Optional.empty();
     }

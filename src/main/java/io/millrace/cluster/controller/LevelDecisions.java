@@ -78,20 +78,20 @@ public final class LevelDecisions {
                 .sorted()
                 .toList();
         List<String> sentence = new ArrayList<>();
-        sentence.add(kind.subject() + " cannot be changed before all nodes follow:");
+        sentence.add(kind.subject() + " cannot be changed until all brokers support this feature.");
         if (!older.isEmpty()) {
-            sentence.add(nodes(older) + " of an older version. Upgrade " + (older.size() == 1 ? "it." : "them."));
+            sentence.add(nodes(older) + " running an older version. Upgrade " + (older.size() == 1 ? "it." : "them."));
         }
         if (!away.isEmpty()) {
-            sentence.add(
-                    nodes(away) + " away, and of a version that is not known. Start what is away, or take it out of the"
-                            + " cluster with 'millrace node remove'.");
+            sentence.add(nodes(away)
+                    + " unreachable, so the version is unknown. Start each unreachable broker, or remove it from"
+                    + " the cluster with 'millrace node remove'.");
         }
         return String.join(" ", sentence);
     }
 
     private static String nodes(List<Integer> ids) {
         String named = ids.stream().map(String::valueOf).collect(Collectors.joining(", "));
-        return ids.size() == 1 ? "node " + named + " is" : "nodes " + named + " are";
+        return ids.size() == 1 ? "Broker " + named + " is" : "Brokers " + named + " are";
     }
 }

@@ -86,7 +86,7 @@ public final class MirrorDecisions {
             ClusterState state, String name, UnaryOperator<MirrorLink> change) {
         MirrorLink before = state.image().mirrors().links().get(name);
         if (before == null) {
-            return refuse(Reason.INVALID_REQUEST, "There is no link '" + name + "'.");
+            return refuse(Reason.INVALID_REQUEST, "Link '" + name + "' does not exist.");
         }
         MirrorLink after = change.apply(before);
         Optional<String> dropped = following(state.image(), name).stream()
@@ -105,8 +105,8 @@ public final class MirrorDecisions {
         if (!LINK_NAME.matcher(wanted.name()).matches()) {
             return refuse(
                     Reason.INVALID_REQUEST,
-                    "'" + wanted.name()
-                            + "' cannot be the name of a link: it has 1 to 100 letters, digits, '.', '_' and '-'.");
+                    "Link name '" + wanted.name()
+                            + "' is invalid: it must consist of 1 to 100 letters, digits, '.', '_' and '-'.");
         }
         Optional<String> complaint = wanted.topics()
                 .complaint()
@@ -149,7 +149,9 @@ public final class MirrorDecisions {
                 .map(endpoint -> endpoint.host() + ":" + endpoint.port())
                 .filter(source::contains)
                 .findFirst()
-                .map(own -> own + " is a node of this cluster, which cannot be a copy of itself. Name the other one.");
+                .map(own -> own
+                        + " is a broker of this cluster, and a cluster cannot mirror itself. Specify the address of the"
+                        + " source cluster.");
     }
 
     /** Producers of this cluster must never get a number that one of the source has in mirrored records. */
@@ -163,7 +165,7 @@ public final class MirrorDecisions {
     public Decision<Outcome<MirrorLink>> unlink(ClusterState state, String name) {
         MirrorLink link = state.image().mirrors().links().get(name);
         if (link == null) {
-            return refuse(Reason.INVALID_REQUEST, "There is no link '" + name + "'.");
+            return refuse(Reason.INVALID_REQUEST, "Link '" + name + "' does not exist.");
         }
         List<String> following = following(state.image(), name).stream()
                 .map(TopicRegistration::name)
@@ -173,7 +175,8 @@ public final class MirrorDecisions {
                 ? new Decision<>(List.of(new MirrorUnlinked(name)), Outcome.done(link))
                 : refuse(
                         Reason.POLICY_VIOLATION,
-                        "Topics still follow their source by the link '%s': %d, %s among them. Promote them first (millrace mirror promote), or delete them."
+                        ("Link '%s' still has mirror topics (%d, including %s). Promote them with 'millrace mirror"
+                                        + " promote' or delete them first.")
                                 .formatted(name, following.size(), following.get(0)));
     }
 
@@ -219,16 +222,17 @@ public final class MirrorDecisions {
             return image.mirrors().sourceOf(topic.id()).isPresent()
                     ? Optional.empty()
                     : Optional.of(
-                            "it is this cluster's own topic already. 'millrace mirror reverse' would make it a copy.");
+                            "it is already a writable topic in this cluster. Use 'millrace mirror reverse' to make it a"
+                                    + " mirror topic.");
         }
         return Optional.ofNullable(image.mirrors().topics().get(topic.id()))
                 .filter(known -> known.link().equals(link))
-                .map(known -> "it was deleted here, and does not come back by the same link.");
+                .map(known -> "it was deleted in this cluster, and the same link does not recreate it.");
     }
 
     private Outcome<List<MetadataChange>> mirror(ClusterImage image, String link, SourceTopic topic, boolean existing) {
         if (!image.mirrors().links().containsKey(link)) {
-            return Outcome.refused(Reason.INVALID_REQUEST, "There is no link '" + link + "' any more.");
+            return Outcome.refused(Reason.INVALID_REQUEST, "Link '" + link + "' no longer exists.");
         }
         MirrorTopic known = image.mirrors().topics().get(topic.id());
         TopicRegistration here = image.topicsByName().get(topic.name());
@@ -240,7 +244,7 @@ public final class MirrorDecisions {
                     ? followChanges(image, here, topic)
                     : Outcome.refused(
                             Reason.TOPIC_ALREADY_EXISTS,
-                            topic.name() + " comes by the link '" + known.link() + "' already.");
+                            topic.name() + " is already mirrored by link '" + known.link() + "'.");
         }
         if (here != null) {
             return existing
@@ -257,10 +261,12 @@ public final class MirrorDecisions {
                 .sourceOf(here.id())
                 .filter(source -> source.name().equals(link))
                 .map(source -> here.name()
-                        + " was deleted at the source and made anew: what is here are records of the old"
-                        + " one. Delete it here to have the new one mirrored, or promote it to keep what it has.")
-                .orElseGet(() -> here.name() + " exists here already and is another topic than the one at the source:"
-                        + " delete one of the two, or leave it out of the link.");
+                        + " was deleted and recreated in the source cluster, and the mirror topic holds the records of"
+                        + " the old topic. Delete the mirror topic to mirror the new one, or promote it to keep its"
+                        + " records.")
+                .orElseGet(() -> here.name()
+                        + " already exists in this cluster and is not the same topic as in the source cluster. Delete"
+                        + " one of the two, or exclude the topic from the link.");
     }
 
     private Outcome<List<MetadataChange>> create(ClusterImage image, String link, SourceTopic topic) {
@@ -286,7 +292,8 @@ public final class MirrorDecisions {
         if (topic.settings().containsKey(MirrorLink.SETTING)) {
             return Outcome.refused(
                     Reason.POLICY_VIOLATION,
-                    "%s is a copy at the source too, so that nobody could write to it any more: make it writable there first, with 'millrace mirror promote %s' or 'mirror failover'."
+                    ("%s is also a mirror topic in the source cluster, so it would be read-only in both clusters."
+                                    + " Make it writable there first, with 'millrace mirror promote %s' or 'mirror failover'.")
                             .formatted(here.name(), here.name()));
         }
         boolean stored = here.partitions().stream()
@@ -295,13 +302,16 @@ public final class MirrorDecisions {
         if (stored) {
             return Outcome.refused(
                     Reason.POLICY_VIOLATION,
-                    "%s has records in this cluster's object store, which may not be those of the other side. Delete them first: set remote.storage.enable=false and remote.log.delete.on.disable=true."
+                    ("%s has records in this cluster's remote storage, which may differ from those in the source"
+                                    + " cluster. Delete them first by setting remote.storage.enable=false and"
+                                    + " remote.log.delete.on.disable=true.")
                             .formatted(here.name()));
         }
         if (here.partitions().size() > topic.partitions()) {
             return Outcome.refused(
                     Reason.INVALID_PARTITIONS,
-                    "%s has %d partitions here and %d at the source: records of the others would be lost."
+                    ("%s has %d partitions in this cluster and %d in the source cluster. The records in the extra"
+                                    + " partitions would be lost.")
                             .formatted(here.name(), here.partitions().size(), topic.partitions()));
         }
         List<MetadataChange> changes = new ArrayList<>();

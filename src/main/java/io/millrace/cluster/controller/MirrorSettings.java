@@ -126,8 +126,8 @@ public final class MirrorSettings {
                                     name,
                                     value,
                                     NEVER.contains(name)
-                                            ? "it names brokers of the source"
-                                            : "Millrace has no such config"));
+                                            ? "refers to brokers of the source cluster"
+                                            : "not supported by Millrace"));
                 }
             } else if (!overrides.containsKey(name) && !Optional.of(value).equals(applied.get(name))) {
                 Map<String, String> tried = new HashMap<>(overrides);
@@ -147,7 +147,7 @@ public final class MirrorSettings {
         return topic.settings().keySet().stream()
                 .filter(name -> !NEVER.contains(name) && !Objects.equals(actual.get(name), expected.get(name)))
                 .sorted()
-                .map(name -> "%s is %s here and %s at the source"
+                .map(name -> "%s is %s in this cluster and %s in the source cluster"
                         .formatted(
                                 name,
                                 actual.getOrDefault(name, Optional.empty()).orElse("not set"),

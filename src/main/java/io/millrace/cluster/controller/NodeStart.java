@@ -47,7 +47,8 @@ public final class NodeStart {
         if (!known.isEmpty() && !known.equals(clusterId)) {
             return Outcome.refused(
                     Reason.INVALID_REQUEST,
-                    "The log directories belong to cluster %s, but the metadata journal to cluster %s: do not mix them."
+                    ("The log directories belong to cluster %s, but the metadata log belongs to cluster %s. Do not"
+                                    + " mix data from different clusters.")
                             .formatted(clusterId, known));
         }
         List<MetadataChange> changes = new ArrayList<>();

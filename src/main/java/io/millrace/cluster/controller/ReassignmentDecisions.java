@@ -48,19 +48,23 @@ final class ReassignmentDecisions {
         int preferred = partition.targetReplicas().get(0);
         if (partition.leader() == preferred) {
             return Outcome.refused(
-                    Reason.ELECTION_NOT_NEEDED, "It is led by its preferred replica, node " + preferred + ", already.");
+                    Reason.ELECTION_NOT_NEEDED,
+                    "The preferred replica, broker " + preferred + ", is already the leader.");
         }
         return elections
                 .preferably(partition)
                 .<Outcome<PartitionRegistration>>map(Outcome::done)
                 .orElseGet(() -> Outcome.refused(
                         Reason.PREFERRED_LEADER_NOT_AVAILABLE,
-                        "Its preferred replica, node " + preferred + ", is not in sync or not ready to lead."));
+                        "The preferred replica, broker " + preferred
+                                + ", is not in the ISR or is not ready to become leader."));
     }
 
     private static Outcome<PartitionRegistration> unclean(Elections elections, PartitionRegistration partition) {
         if (partition.hasLeader()) {
-            return Outcome.refused(Reason.ELECTION_NOT_NEEDED, "It is led by node " + partition.leader() + ".");
+            return Outcome.refused(
+                    Reason.ELECTION_NOT_NEEDED,
+                    "The partition already has a leader, broker " + partition.leader() + ".");
         }
         return elections
                 .settle(partition)
@@ -68,7 +72,7 @@ final class ReassignmentDecisions {
                 .<Outcome<PartitionRegistration>>map(Outcome::done)
                 .orElseGet(() -> Outcome.refused(
                         Reason.ELIGIBLE_LEADERS_NOT_AVAILABLE,
-                        "None of its replicas " + partition.replicas() + " is running."));
+                        "None of the replicas " + partition.replicas() + " is online."));
     }
 
     private static Outcome<PartitionRegistration> move(
@@ -81,7 +85,7 @@ final class ReassignmentDecisions {
         if (!anyCount && target.size() != settled.size()) {
             return Outcome.refused(
                     Reason.INVALID_REPLICATION_FACTOR,
-                    "There are %d replicas and would be %d, which the request does not allow."
+                    "The replication factor would change from %d to %d, which the request does not allow."
                             .formatted(settled.size(), target.size()));
         }
         List<Integer> adding = without(target, settled);
@@ -94,13 +98,14 @@ final class ReassignmentDecisions {
     private static Outcome<PartitionRegistration> cancel(ClusterImage image, PartitionRegistration partition) {
         if (!partition.reassigning()) {
             return Outcome.refused(
-                    Reason.NO_REASSIGNMENT_IN_PROGRESS, "No reassignment of this partition is in progress.");
+                    Reason.NO_REASSIGNMENT_IN_PROGRESS, "No reassignment is in progress for this partition.");
         }
         List<Integer> isr = without(partition.isr(), partition.adding());
         if (isr.isEmpty()) {
             return Outcome.refused(
                     Reason.INVALID_REPLICA_ASSIGNMENT,
-                    "Only replicas that the reassignment brought are in sync: taking it back would lose records.");
+                    "Cannot cancel the reassignment: only the replicas that it added are in sync, so records"
+                            + " would be lost.");
         }
         List<Integer> replicas = without(partition.replicas(), partition.adding());
         int leader = isr.contains(partition.leader()) ? partition.leader() : PartitionRegistration.NO_LEADER;
@@ -117,15 +122,15 @@ final class ReassignmentDecisions {
 
     private static String complaint(ClusterImage image, List<Integer> target) {
         if (target.isEmpty()) {
-            return "The list of replicas is empty.";
+            return "The replica list is empty.";
         }
         if (new HashSet<>(target).size() != target.size()) {
-            return "A node is named more than once in " + target + ".";
+            return "The replica list " + target + " contains duplicate brokers.";
         }
         List<Integer> unknown = target.stream()
                 .filter(node -> !image.brokers().containsKey(node))
                 .toList();
-        return unknown.isEmpty() ? "" : "Not registered: " + unknown + ".";
+        return unknown.isEmpty() ? "" : "Brokers " + unknown + " are not registered.";
     }
 
     private static List<Integer> without(List<Integer> nodes, List<Integer> taken) {
@@ -140,6 +145,6 @@ final class ReassignmentDecisions {
 
     private static Outcome<PartitionChanged> unknown(String topic, int partition) {
         return Outcome.refused(
-                Reason.UNKNOWN_TOPIC_OR_PARTITION, "There is no partition " + topic + "-" + partition + ".");
+                Reason.UNKNOWN_TOPIC_OR_PARTITION, "Partition " + topic + "-" + partition + " does not exist.");
     }
 }

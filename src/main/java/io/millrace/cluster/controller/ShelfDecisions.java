@@ -72,20 +72,22 @@ public final class ShelfDecisions {
         if (found.isEmpty()) {
             return refuse(
                     Reason.UNKNOWN_TOPIC_OR_PARTITION,
-                    "No deleted topic " + name
-                            + command.id().map(id -> " with id " + id).orElse("")
-                            + " can be brought back: it had no records in the object store, or they are gone.");
+                    "Cannot restore deleted topic " + name
+                            + command.id().map(id -> " with ID " + id).orElse("")
+                            + ": it had no records in remote storage, or they have been deleted.");
         }
         String newName = command.newName().orElse(name);
         if (newName.equals(name) && state.image().topic(name).isPresent()) {
             return refuse(
                     Reason.TOPIC_ALREADY_EXISTS,
-                    "There is a topic " + name
-                            + " again: bring the deleted one back under another name (--as), or delete"
-                            + " that one first.");
+                    "Topic " + name
+                            + " already exists. Restore the deleted topic under a different name (--as), or delete the"
+                            + " existing topic first.");
         }
         if (!newName.equals(name) && (InternalTopics.contains(newName) || InternalTopics.isReplayed(newName))) {
-            return refuse(Reason.INVALID_TOPIC, "Nodes keep " + newName + " for themselves: choose another name.");
+            return refuse(
+                    Reason.INVALID_TOPIC,
+                    "The name " + newName + " is reserved for an internal topic. Choose a different name.");
         }
         Optional<Refusal> unusable = TopicDecisions.unusable(state.image(), newName);
         if (unusable.isPresent()) {
@@ -95,15 +97,16 @@ public final class ShelfDecisions {
         if (!holders.isEmpty()) {
             return refuse(
                     Reason.INVALID_REQUEST,
-                    "The files of " + name + " are still to be deleted on nodes "
-                            + holders.stream().sorted().toList() + ": try again when they have done it.");
+                    "The files of " + name + " have not yet been deleted on brokers "
+                            + holders.stream().sorted().toList() + ". Retry after the deletion completes.");
         }
         List<Integer> nodes = state.image().reachableBrokers().stream()
                 .map(BrokerRegistration::nodeId)
                 .sorted()
                 .toList();
         if (nodes.isEmpty()) {
-            return refuse(Reason.INVALID_REQUEST, "No node can take " + name + " now: try again.");
+            return refuse(
+                    Reason.INVALID_REQUEST, "No broker is currently available to host " + name + ". Retry later.");
         }
         TopicRegistration topic = found.get();
         List<PartitionRegistration> partitions = topic.partitions().stream()

@@ -26,7 +26,8 @@ public final class TokenDecisions {
                     List.of(),
                     Outcome.refused(
                             Reason.POLICY_VIOLATION,
-                            token.requester() + " has " + own + " delegation tokens: end some that are not needed."));
+                            token.requester() + " already has " + own
+                                    + " delegation tokens. Expire the tokens that are no longer needed."));
         }
         return new Decision<>(List.of(new TokenChanged(token.id(), Optional.of(token))), Outcome.done(token));
     }
@@ -41,10 +42,12 @@ public final class TokenDecisions {
             ClusterState state, String id, String principal, Optional<Long> untilMs, long nowMs) {
         DelegationToken token = state.image().security().tokens().byId().get(id);
         if (token == null) {
-            return new Decision<>(List.of(), Outcome.refused(Reason.TOKEN_NOT_FOUND, "There is no such token."));
+            return new Decision<>(
+                    List.of(), Outcome.refused(Reason.TOKEN_NOT_FOUND, "The delegation token was not found."));
         }
         if (token.isExpired(nowMs)) {
-            return new Decision<>(List.of(), Outcome.refused(Reason.TOKEN_EXPIRED, "The token has expired."));
+            return new Decision<>(
+                    List.of(), Outcome.refused(Reason.TOKEN_EXPIRED, "The delegation token has expired."));
         }
         if (!token.belongsTo(principal)) {
             return new Decision<>(

@@ -59,9 +59,9 @@ final class TopicDecisions {
                         && Boolean.parseBoolean(overrides
                                 .getOrDefault("remote.storage.enable", "")
                                 .trim())
-                ? Optional.of(
-                        name
-                                + " cannot have remote.storage.enable: nodes read it from their disks at each start. It is copied for a restore without that.")
+                ? Optional.of("remote.storage.enable cannot be set on " + name
+                        + ", because brokers load this topic from local disk at startup. It is backed up for cluster"
+                        + " restore without this config.")
                 : Optional.empty();
     }
 
@@ -78,28 +78,31 @@ final class TopicDecisions {
         return collidingWith(image, name)
                 .map(other -> new Refusal(
                         Reason.INVALID_TOPIC,
-                        "Topic '%s' collides with topic '%s': '.' and '_' are one in names of metrics."
+                        ("Topic '%s' collides with existing topic '%s', because metric names do not distinguish '.'"
+                                        + " from '_'.")
                                 .formatted(name, other)));
     }
 
     Outcome<PartitionsAdded> addPartitions(ClusterImage image, AddPartitions command) {
         Optional<TopicRegistration> found = image.topic(command.topic());
         if (found.isEmpty()) {
-            return Outcome.refused(Reason.UNKNOWN_TOPIC_OR_PARTITION, "There is no topic '" + command.topic() + "'.");
+            return Outcome.refused(
+                    Reason.UNKNOWN_TOPIC_OR_PARTITION, "Topic '" + command.topic() + "' does not exist.");
         }
         TopicRegistration topic = found.get();
         Optional<MirrorLink> source = image.mirrors().sourceOf(topic.id());
         if (source.isPresent()) {
             return Outcome.refused(
                     Reason.POLICY_VIOLATION,
-                    "%s is a mirror of the topic at %s and has as many partitions as that one: add them there."
+                    ("%s is a mirror topic, and its partition count follows the source topic at %s. Add the"
+                                    + " partitions in the source cluster.")
                             .formatted(topic.name(), source.get().address()));
         }
         int present = topic.partitions().size();
         if (command.count() <= present) {
             return Outcome.refused(
                     Reason.INVALID_PARTITIONS,
-                    "Topic '%s' has %d partitions; a new count must be above that, not %d."
+                    "Topic '%s' currently has %d partitions; %d would not be an increase."
                             .formatted(topic.name(), present, command.count()));
         }
         int added = command.count() - present;
@@ -107,7 +110,7 @@ final class TopicDecisions {
         if (chosen.isPresent() && chosen.get().size() != added) {
             return Outcome.refused(
                     Reason.INVALID_REPLICA_ASSIGNMENT,
-                    "Replicas are given for %d partitions, but %d are to be added."
+                    "The request has replica assignments for %d partitions, but adds %d partitions."
                             .formatted(chosen.get().size(), added));
         }
         int replicationFactor = topic.partitions().get(0).replicas().size();
@@ -140,7 +143,7 @@ final class TopicDecisions {
         Map<String, String> overrides = new HashMap<>();
         for (ConfigOperation operation : operations) {
             if (operation.value().isEmpty()) {
-                return Outcome.refused(Reason.INVALID_CONFIG, "Config " + operation.key() + " needs a value.");
+                return Outcome.refused(Reason.INVALID_CONFIG, "Config " + operation.key() + " requires a value.");
             }
             overrides.put(operation.key(), operation.value().get());
         }
@@ -161,14 +164,14 @@ final class TopicDecisions {
         if (replicationFactor < 1) {
             return Outcome.refused(
                     Reason.INVALID_REPLICATION_FACTOR,
-                    "Replication factor " + replicationFactor + " is not possible: it must be at least 1, or -1 for the"
-                            + " default.");
+                    "Replication factor " + replicationFactor
+                            + " is invalid: it must be at least 1, or -1 to use the default.");
         }
         int count = command.partitions() == CreateTopic.DEFAULT ? startup.numPartitions() : command.partitions();
         if (count < 1) {
             return Outcome.refused(
                     Reason.INVALID_PARTITIONS,
-                    count + " partitions are not possible: there must be at least 1, or -1 for the default.");
+                    "Partition count " + count + " is invalid: it must be at least 1, or -1 to use the default.");
         }
         return placement.place(command.name(), 0, count, replicationFactor);
     }
@@ -177,7 +180,8 @@ final class TopicDecisions {
         if (command.replicationFactor() != CreateTopic.DEFAULT || command.partitions() != CreateTopic.DEFAULT) {
             return Outcome.refused(
                     Reason.INVALID_REQUEST,
-                    "Where replicas are given for each partition, partition count and replication factor must be -1.");
+                    "The partition count and the replication factor must be -1 when a manual replica assignment"
+                            + " is specified.");
         }
         Map<Integer, List<Integer>> assignments = command.assignments();
         List<List<Integer>> inOrder = IntStream.range(0, assignments.size())
@@ -186,7 +190,7 @@ final class TopicDecisions {
                 .toList();
         if (inOrder.size() != assignments.size()) {
             return Outcome.refused(
-                    Reason.INVALID_REPLICA_ASSIGNMENT, "Partitions must be numbered from 0 without a gap.");
+                    Reason.INVALID_REPLICA_ASSIGNMENT, "Partitions must be numbered consecutively, starting at 0.");
         }
         return placement.manual(0, inOrder, inOrder.get(0).size());
     }

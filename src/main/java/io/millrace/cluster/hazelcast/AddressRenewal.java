@@ -65,7 +65,9 @@ final class AddressRenewal {
                     .onComplete(done -> {
                         underWay.set(false);
                         if (done.failed()) {
-                            log.info("This node's addresses are said again later: {}", String.valueOf(done.cause()));
+                            log.info(
+                                    "Failed to re-register this broker's event bus addresses, will retry: {}",
+                                    String.valueOf(done.cause()));
                         }
                     });
         }

@@ -68,7 +68,7 @@ final class Handshake {
         SSLEngineResult result = engine.wrap(nothing, sent);
         out.write(sent.array(), 0, sent.position());
         if (result.getStatus() == SSLEngineResult.Status.CLOSED) {
-            throw new EOFException("the handshake was broken off");
+            throw new EOFException("the TLS handshake was aborted");
         }
         return result.getHandshakeStatus();
     }
@@ -77,7 +77,7 @@ final class Handshake {
         read(HEADER_BYTES);
         int length = received.getShort(LENGTH_AT) & 0xffff;
         if (length > RECORD_MAX_BYTES - HEADER_BYTES) {
-            throw new IOException("what came is no TLS");
+            throw new IOException("the received data is not TLS");
         }
         read(HEADER_BYTES + length);
         received.flip();
@@ -90,7 +90,7 @@ final class Handshake {
         while (received.position() < untilBytes) {
             int count = in.read(received.array(), received.position(), untilBytes - received.position());
             if (count < 0) {
-                throw new EOFException("the other side ended the handshake");
+                throw new EOFException("the peer closed the connection during the TLS handshake");
             }
             received.position(received.position() + count);
         }

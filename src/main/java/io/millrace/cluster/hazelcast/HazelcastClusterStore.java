@@ -94,12 +94,13 @@ public final class HazelcastClusterStore implements ClusterStore {
         try {
             int apart = 0;
             while (!ready.await(LOG_WAITING_SECONDS, TimeUnit.SECONDS)) {
-                LOG.warn("Waits for the cluster's metadata: {}", quorum.obstacle());
+                LOG.warn("Waiting for the metadata quorum: {}", quorum.obstacle());
                 Optional<InetSocketAddress> outside = node.namedOutside();
                 apart = outside.isPresent() ? apart + 1 : 0;
                 if (apart >= APART_LOOKS) {
-                    node.wantRestart("the node at " + outside.get()
-                            + " is there and has not taken it in; if that goes on, compare their cluster.name");
+                    node.wantRestart("the broker at " + outside.get()
+                            + " is reachable but has not admitted this broker; if this persists, check that both have the"
+                            + " same cluster.name");
                 }
             }
             if (quorum.newer().isPresent()) {
@@ -108,13 +109,13 @@ public final class HazelcastClusterStore implements ClusterStore {
             }
             if (node.restartWanted().isComplete()) {
                 close();
-                throw new IOException("This node does not find into its cluster (%s). Start it again."
+                throw new IOException("This broker failed to join the cluster (%s). Restart it."
                         .formatted(node.restartWanted().result()));
             }
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             close();
-            throw new IOException("interrupted while waiting for the cluster's metadata", interrupted);
+            throw new IOException("interrupted while waiting for the metadata quorum", interrupted);
         }
     }
 
@@ -143,16 +144,17 @@ public final class HazelcastClusterStore implements ClusterStore {
             result = answer.poll(COMMIT_DEADLINE_MS + ANSWER_GRACE_MS, TimeUnit.MILLISECONDS);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-            throw new IOException("interrupted during a commit of metadata, which may still turn up", interrupted);
+            throw new IOException(
+                    "interrupted while committing a metadata change, which may still be committed", interrupted);
         }
         if (result instanceof Proposal.Decided decided) {
             return decided.outcome();
         }
         if (result instanceof Proposal.Refused refused) {
-            throw new IOException("The change of the cluster's metadata was refused: " + refused.why());
+            throw new IOException("The metadata change was rejected: " + refused.why());
         }
         throw new UndecidedCommit(
-                result instanceof Proposal.Undecided undecided ? undecided.why() : "no answer in time",
+                result instanceof Proposal.Undecided undecided ? undecided.why() : "the request timed out",
                 node.restartWanted().isComplete());
     }
 

@@ -133,7 +133,7 @@ final class HazelcastMembership implements Membership, MembershipListener {
     @Override
     public void memberAdded(MembershipEvent event) {
         log.info(
-                "Node {} joined",
+                "Broker {} joined the cluster",
                 nodeIdOf(event.getMember()).map(Object::toString).orElse("?"));
         listeners.forEach(Runnable::run);
     }
@@ -143,7 +143,7 @@ final class HazelcastMembership implements Membership, MembershipListener {
         nodeIdOf(event.getMember())
                 .ifPresent(nodeId -> leftAt.put(nodeId, event.getMember().getSocketAddress()));
         log.info(
-                "Node {} left",
+                "Broker {} left the cluster",
                 nodeIdOf(event.getMember()).map(Object::toString).orElse("?"));
         listeners.forEach(Runnable::run);
     }

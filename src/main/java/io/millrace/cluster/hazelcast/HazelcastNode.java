@@ -114,10 +114,11 @@ public final class HazelcastNode implements AutoCloseable {
             return HazelcastInstanceFactory.newHazelcastInstance(
                     config, config.getInstanceName(), new MemberContext(settings, names));
         } catch (InvalidConfigurationException wrong) {
-            throw new IOException("The file named by cluster.config cannot be used: " + wrong.getMessage(), wrong);
+            throw new IOException("Cannot load the file specified by cluster.config: " + wrong.getMessage(), wrong);
         } catch (HazelcastException | IllegalStateException failed) {
             throw new IOException(
-                    "Cannot talk to other nodes at %s:%d (%s): is the port in use? Name another one with cluster.listen."
+                    ("Cannot listen for other brokers on %s:%d (%s). Check whether the port is in use, or set"
+                                    + " cluster.listen to a different address.")
                             .formatted(settings.host(), settings.port(), failed.getMessage()),
                     failed);
         }
@@ -132,8 +133,8 @@ public final class HazelcastNode implements AutoCloseable {
                 .findFirst();
         if (closed.isPresent()) {
             throw new IOException(
-                    ("The node at %s takes only nodes that have the key file of its cluster, and this one has none."
-                                    + " Copy the file from there, and name it with cluster.ca.")
+                    ("The broker at %s requires inter-broker mTLS, but this broker has no cluster CA file. Copy"
+                                    + " the file from that broker and set cluster.ca to its path.")
                             .formatted(SeedAddress.inNumbers(
                                     closed.get().getAddress(), closed.get().getPort())));
         }
@@ -147,11 +148,11 @@ public final class HazelcastNode implements AutoCloseable {
             elder = membership.elderOf(settings.nodeId());
         }
         if (elder.isPresent()) {
-            throw new IOException("Node number %d is in use by a node at %s. Give this node another one with node.id."
+            throw new IOException("Node ID %d is already in use by the broker at %s. Set node.id to a different value."
                     .formatted(settings.nodeId(), elder.get().getAddress()));
         }
         log.info(
-                "Joined cluster {} with nodes {}",
+                "Joined cluster {} with brokers {}",
                 settings.clusterName(),
                 membership.members().keySet());
     }
@@ -221,8 +222,9 @@ public final class HazelcastNode implements AutoCloseable {
         try {
             return vertx.await();
         } catch (HazelcastException notTaken) {
-            wantRestart("the other nodes could not take it in");
-            throw new IOException("The other nodes could not take this one in: " + notTaken.getMessage(), notTaken);
+            wantRestart("the other brokers could not admit this broker to the cluster");
+            throw new IOException(
+                    "The other brokers could not admit this broker to the cluster: " + notTaken.getMessage(), notTaken);
         }
     }
 
@@ -256,7 +258,7 @@ public final class HazelcastNode implements AutoCloseable {
     /** Hazelcast shuts itself down when it runs out of memory. */
     private void onLifecycle(LifecycleEvent event) {
         if (event.getState() == LifecycleEvent.LifecycleState.SHUTDOWN && !closing) {
-            wantRestart("its Hazelcast member has ended by itself");
+            wantRestart("the Hazelcast member shut down unexpectedly");
         }
     }
 
@@ -264,7 +266,7 @@ public final class HazelcastNode implements AutoCloseable {
     void wantRestart(String seen) {
         String why = endedFor.orElse(seen);
         if (restartWanted.tryComplete(why)) {
-            log.error("This node has to start again: {}", why);
+            log.error("This broker must restart: {}", why);
         }
     }
 

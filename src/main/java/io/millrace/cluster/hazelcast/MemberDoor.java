@@ -61,7 +61,10 @@ final class MemberDoor implements MemberSocketInterceptor {
             open.put(socket, new Entrance.Plain(ByteBuffer.wrap(begun)));
         } else {
             socket.getOutputStream().write(Greeting.REFUSAL);
-            throw refused(socket, "it talks without TLS: its node has no cluster.ca", new IOException("no TLS"));
+            throw refused(
+                    socket,
+                    "it does not use TLS, because cluster.ca is not set on that broker",
+                    new IOException("no TLS"));
         }
         socket.setSoTimeout(0);
     }
@@ -84,15 +87,18 @@ final class MemberDoor implements MemberSocketInterceptor {
         } catch (SSLException unbelieved) {
             throw refused(
                     socket,
-                    "its certificate is not one that the authorities of this node vouch for (cluster.ca), or the other way round: "
-                            + unbelieved.getMessage(),
+                    "its certificate is not signed by a CA that this broker trusts (cluster.ca), or it does not"
+                            + " trust this broker's certificate: " + unbelieved.getMessage(),
                     unbelieved);
         } catch (SocketTimeoutException late) {
             throw late; // The peer is starting, frozen or overloaded; it will be retried.
         } catch (IOException broken) {
             // A peer that only probes for TLS disconnects this way.
             throw client
-                    ? refused(socket, "it ended the handshake: its node has another cluster.ca, or none", broken)
+                    ? refused(
+                            socket,
+                            "it aborted the TLS handshake, because that broker has a different cluster.ca or none",
+                            broken)
                     : broken;
         }
         told.removeIf(message -> message.startsWith(host(socket) + " "));
@@ -115,7 +121,7 @@ final class MemberDoor implements MemberSocketInterceptor {
 
     /** Logs the rejection once per host and reason, until a broker from that host is admitted. */
     private IOException refused(Socket socket, String why, IOException cause) {
-        String message = host(socket) + " is no member of this cluster: " + why;
+        String message = host(socket) + " is not a member of this cluster: " + why;
         if (told.size() < TOLD_MAX && told.add(message)) {
             LOG.warn("{}", message);
         }
@@ -137,7 +143,7 @@ final class MemberDoor implements MemberSocketInterceptor {
             } else if (entrance instanceof Entrance.Plain plain) {
                 initPlain(channel, plain.begun(), hazelcast);
             } else {
-                throw new IOException("a socket that nobody has looked at");
+                throw new IOException("the socket has not passed the handshake handler");
             }
         };
     }

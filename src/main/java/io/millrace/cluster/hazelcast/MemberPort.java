@@ -69,8 +69,8 @@ final class MemberPort {
 
     private static void ignored(String protocol) {
         LOG.warn(
-                "The file named by cluster.config opens an endpoint for {}: it stays closed, as whoever reaches it could"
-                        + " change the cluster's metadata",
+                "Ignoring the {} endpoint that is enabled in the cluster.config file: any client that reaches"
+                        + " it could modify the cluster metadata",
                 protocol);
     }
 }

@@ -45,7 +45,7 @@ public final class MetNodes {
                         && SeedAddress.parse(parts[1]).isPresent()) {
                     places.put(Integer.valueOf(parts[0]), parts[1]);
                 } else if (!line.isEmpty()) {
-                    LOG.warn("{} has a line that names no node and is left out: {}", file, line);
+                    LOG.warn("Ignoring a line in {} that is not a broker address: {}", file, line);
                 }
             }
         }
@@ -77,7 +77,7 @@ public final class MetNodes {
             FileReplacement.write(file, ByteBuffer.wrap(lines.getBytes(StandardCharsets.UTF_8)), Durability.CONTENT);
             places = next;
         } catch (IOException failed) {
-            LOG.warn("Could not note in {} where the other nodes are: {}", file, failed.toString());
+            LOG.warn("Failed to save the addresses of the other brokers to {}: {}", file, failed.toString());
         }
     }
 }

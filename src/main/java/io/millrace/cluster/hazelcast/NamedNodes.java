@@ -41,14 +41,14 @@ final class NamedNodes implements Founders {
     public String missing(Set<Integer> nodes) {
         String tooFew = number.missing(nodes);
         if (!tooFew.isEmpty()) {
-            return "%s; cluster names %s%s".formatted(tooFew, entries, sameMachines());
+            return "%s; 'cluster' lists %s%s".formatted(tooFew, entries, sameMachines());
         }
         Set<InetSocketAddress> here = places(nodes::contains);
         List<String> absent =
                 entries.stream().filter(entry -> !isHere(entry, here)).toList();
         return absent.isEmpty()
                 ? ""
-                : "a cluster is founded when all nodes that are named in cluster are here, and %s are not"
+                : "bootstrapping a cluster requires all brokers listed in 'cluster', but %s have not joined"
                         .formatted(absent);
     }
 
@@ -90,7 +90,7 @@ final class NamedNodes implements Founders {
                 String before = known.putIfAbsent(
                         new InetSocketAddress(machine, seed.orElseThrow().port()), entry);
                 if (before != null && !before.equals(entry)) {
-                    return ", where %s and %s are one address".formatted(before, entry);
+                    return ", where %s and %s resolve to the same address".formatted(before, entry);
                 }
             }
         }

@@ -46,7 +46,7 @@ final class PromotionWatch {
     void look() {
         found = underWay.getAsBoolean() ? found + 1 : 0;
         if (found == PATIENCE) {
-            onStuck.accept("it took over what another node had and did not come to an end with it");
+            onStuck.accept("the Hazelcast member is stuck promoting the backup partitions of a member that left");
         }
     }
 

@@ -82,7 +82,7 @@ final class QuorumVerticle extends VerticleBase implements QuorumNode.Outside {
             new JournalInbox(INBOX_MAX, watch, work -> context.runOnContext(taken -> work.run()));
     private volatile long watchTimer = -1;
     private volatile boolean wasReady;
-    private volatile String obstacle = "it has just started";
+    private volatile String obstacle = "the broker has just started";
     private volatile Optional<NewerVersionException> newer = Optional.empty();
 
     QuorumVerticle(
@@ -144,8 +144,8 @@ final class QuorumVerticle extends VerticleBase implements QuorumNode.Outside {
             vertx.cancelTimer(watchTimer);
             hazelcast.endAndRestart(
                     vertx,
-                    "its metadata journal waits for a disk that does not answer, and others can lead what it leads."
-                            + " Look at the disk of the first of log.dirs; the kernel's log tells of hung ones");
+                    "disk I/O on the metadata log is stalled, and other brokers can take over leadership. Check"
+                            + " the disk of the first directory in log.dirs, and the kernel log for hung I/O");
         }
     }
 
@@ -157,7 +157,7 @@ final class QuorumVerticle extends VerticleBase implements QuorumNode.Outside {
     public Future<?> stop() throws IOException {
         stopped = true;
         vertx.cancelTimer(watchTimer);
-        node.resign("it stops");
+        node.resign("the broker is shutting down");
         journal.close();
         MessageConsumer<Buffer> begun = messages;
         return begun == null ? Future.succeededFuture() : begun.unregister().recover(this::alreadyOut);
@@ -165,7 +165,10 @@ final class QuorumVerticle extends VerticleBase implements QuorumNode.Outside {
 
     /** A broker that the other members have already evicted cannot leave gracefully. */
     private Future<Void> alreadyOut(Throwable failure) {
-        LOG.info("Node {} left without taking its address back: {}", nodeId, failure.toString());
+        LOG.info(
+                "Broker {} left the cluster without unregistering its event bus address: {}",
+                nodeId,
+                failure.toString());
         return Future.succeededFuture();
     }
 
@@ -205,7 +208,7 @@ final class QuorumVerticle extends VerticleBase implements QuorumNode.Outside {
             return;
         }
         if (!hazelcast.isRunning()) {
-            obstacle = "this node's Hazelcast member has ended";
+            obstacle = "this broker's Hazelcast member has shut down";
             hazelcast.wantRestart(obstacle);
             node.abandon(obstacle);
             return;
@@ -231,7 +234,7 @@ final class QuorumVerticle extends VerticleBase implements QuorumNode.Outside {
         if (wasReady
                 && nowMs() - journalFailsSinceMs >= JOURNAL_PATIENCE_MS
                 && membership.members().size() > 1) {
-            hazelcast.wantRestart("its metadata journal cannot be written: " + journalTrouble);
+            hazelcast.wantRestart("the metadata log cannot be written: " + journalTrouble);
         }
     }
 
@@ -240,7 +243,7 @@ final class QuorumVerticle extends VerticleBase implements QuorumNode.Outside {
         String here = strangers.obstacle(node.obstacle(), membership.members().values());
         if (!here.equals(obstacle)) {
             obstacle = here;
-            LOG.info("Metadata at commit {}: {}", node.effective(), here.isEmpty() ? "in order" : here);
+            LOG.info("Metadata quorum status at commit {}: {}", node.effective(), here.isEmpty() ? "healthy" : here);
         }
         if (here.isEmpty()) {
             wasReady = true;
@@ -259,7 +262,8 @@ final class QuorumVerticle extends VerticleBase implements QuorumNode.Outside {
         register.ifPresent(driver -> driver.onMembers(nowMs()));
         if (!node.isOfElections() && hazelcast.lacksRegister()) {
             hazelcast.wantRestart(
-                    "the other nodes order changes of the metadata by a register, and this one has no part in it");
+                    "the other brokers order metadata changes through the legacy CP register, in which this"
+                            + " broker does not participate");
         }
         guarded(() -> node.onMembers(List.copyOf(membership.members().keySet())));
     }
@@ -289,7 +293,7 @@ final class QuorumVerticle extends VerticleBase implements QuorumNode.Outside {
         } catch (NewerVersionException unknown) {
             onNewer(unknown);
         } catch (IOException damaged) {
-            LOG.warn("A message about the metadata cannot be read: {}", damaged.getMessage());
+            LOG.warn("Failed to decode a metadata quorum message: {}", damaged.getMessage());
         }
         return Optional.empty();
     }
@@ -307,7 +311,7 @@ final class QuorumVerticle extends VerticleBase implements QuorumNode.Outside {
         try {
             vertx.eventBus().send(BusAddress.of(PART, to), Buffer.buffer(QuorumCodec.encode(message)), options);
         } catch (IOException unencodable) {
-            throw new IllegalStateException("no disk is written here", unencodable);
+            throw new IllegalStateException("unexpected I/O error while encoding a message in memory", unencodable);
         }
     }
 
@@ -316,7 +320,7 @@ final class QuorumVerticle extends VerticleBase implements QuorumNode.Outside {
         if (state.journalsElect() && !elects) {
             elects = true;
             hazelcast.onElections();
-            LOG.info("The metadata journals elect who orders changes; no register is needed");
+            LOG.info("The metadata quorum uses leader election; the legacy CP register is not needed");
         }
         onEffective.accept(state);
     }
@@ -331,7 +335,7 @@ final class QuorumVerticle extends VerticleBase implements QuorumNode.Outside {
         } catch (IOException failed) {
             if (!stopped) { // After a stop, the log is closed.
                 tellOfJournal(FileReasons.of(failed), FileReasons.remedy(failed));
-                node.resign("its metadata journal cannot be written: " + journalTrouble);
+                node.resign("the metadata log cannot be written: " + journalTrouble);
             }
         }
     }
@@ -341,7 +345,11 @@ final class QuorumVerticle extends VerticleBase implements QuorumNode.Outside {
         if (!trouble.equals(journalTrouble) || nowMs() - toldOfJournalMs >= TELL_AGAIN_MS) {
             journalTrouble = trouble;
             toldOfJournalMs = nowMs();
-            LOG.error("The metadata journal cannot be written ({}): {}. Meanwhile other nodes decide", trouble, remedy);
+            LOG.error(
+                    "Cannot write to the metadata log ({}): {}. The other voters commit metadata changes in the"
+                            + " meantime",
+                    trouble,
+                    remedy);
         }
     }
 

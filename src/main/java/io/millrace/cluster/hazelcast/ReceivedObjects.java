@@ -52,11 +52,12 @@ public final class ReceivedObjects implements ObjectInputFilter {
     /** Logs each rejected class only once, since a sender can send millions of objects. */
     private void name(FilterInfo input) {
         String what = input.serialClass() == null
-                ? "an object that is too deep or too large"
-                : "an object of " + input.serialClass().getName();
+                ? "an object that is nested too deeply or is too large"
+                : "an object of class " + input.serialClass().getName();
         if (named.size() < NAMED_MAX && named.add(what)) {
             LOG.error(
-                    "Refused {} at the port between nodes. No node of Millrace sends such: find out who else reaches that port",
+                    "Rejected {} on the inter-broker port. Millrace brokers never send such objects. Check which"
+                            + " other hosts can reach this port",
                     what);
         }
     }

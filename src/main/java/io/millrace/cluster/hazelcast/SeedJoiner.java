@@ -61,8 +61,8 @@ final class SeedJoiner extends QuickJoiner {
             boolean refused = Greeting.of(address.getInetSocketAddress(), Optional.empty()) == Greeting.REFUSED;
             if (refused) {
                 LOG.error(
-                        "The node at {} takes only nodes that have the key file of its cluster, and this one has none: copy the"
-                                + " file from there, name it with cluster.ca, and start this node again",
+                        "The broker at {} requires inter-broker mTLS, but this broker has no cluster CA file. Copy"
+                                + " the file from that broker, set cluster.ca to its path, and restart this broker",
                         address);
             }
             return refused;
@@ -95,7 +95,7 @@ final class SeedJoiner extends QuickJoiner {
 
     private void tell(Set<String> notKnown) {
         if (!notKnown.equals(unknown) && !notKnown.isEmpty()) {
-            LOG.warn("No address is known for {}: nodes there are looked for again every few seconds", notKnown);
+            LOG.warn("Cannot resolve {}; retrying every few seconds", notKnown);
         }
         unknown = notKnown;
     }

@@ -92,9 +92,8 @@ final class SplitWatch {
         long nowMs = clock.monotonicMs();
         splitSinceMs = splitSinceMs == NEVER ? nowMs : splitSinceMs;
         if (nowMs - splitSinceMs >= patience.toMillis()) {
-            onLasting.accept(
-                    "%d nodes answer from outside the cluster of %d that this one is in, and have not joined it for %d s"
-                            .formatted(answering, here, (nowMs - splitSinceMs) / 1_000));
+            onLasting.accept("%d brokers are reachable but have not joined this broker's cluster of %d members for %d s"
+                    .formatted(answering, here, (nowMs - splitSinceMs) / 1_000));
         }
     }
 }

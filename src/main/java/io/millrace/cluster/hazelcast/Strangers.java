@@ -26,13 +26,13 @@ final class Strangers {
             return true;
         }
         process = incarnation;
-        why =
-                ("node %d has the data of cluster %s, and this node that of %s: start each node with the data directory of this"
-                                + " cluster, or give the clusters different names (cluster.name)")
-                        .formatted(sender, theirs, here);
+        why = ("broker %d has the data of cluster %s, but this broker has the data of cluster %s: start"
+                        + " every broker with a data directory of this cluster, or give the clusters different names"
+                        + " (cluster.name)")
+                .formatted(sender, theirs, here);
         if (!cluster.equals(theirs)) {
             cluster = theirs;
-            LOG.error("Two clusters have met: {}", why);
+            LOG.error("Inconsistent cluster ID: {}", why);
         }
         return false;
     }

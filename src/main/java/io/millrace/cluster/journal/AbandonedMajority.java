@@ -33,8 +33,8 @@ public final class AbandonedMajority implements AutoCloseable {
      */
     public static AbandonedMajority open(Path directory) throws IOException {
         if (!JournalClusterStore.exists(directory)) {
-            throw new IOException(
-                    directory.toAbsolutePath() + " has no metadata journal: name the first of the node's log.dirs.");
+            throw new IOException(directory.toAbsolutePath()
+                    + " contains no metadata log. Specify the first directory in the broker's log.dirs.");
         }
         Instant lastWritten = MetadataJournal.lastWritten(directory);
         return new AbandonedMajority(MetadataJournal.open(directory), lastWritten);

@@ -24,7 +24,7 @@ final class CredentialFields {
     static ScramCredential read(DataInput in) throws IOException {
         byte code = in.readByte();
         ScramMechanism mechanism = ScramMechanism.ofCode(code)
-                .orElseThrow(() -> new NewerVersionException("a credential of kind " + code + " was"));
+                .orElseThrow(() -> new NewerVersionException("a credential of type " + code + " was"));
         return new ScramCredential(mechanism, in.readInt(), readBytes(in), readBytes(in), readBytes(in));
     }
 

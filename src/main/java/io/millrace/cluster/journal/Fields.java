@@ -154,7 +154,7 @@ final class Fields {
             case ACTIVE -> BrokerRegistration.State.ACTIVE;
             case STOPPING -> BrokerRegistration.State.STOPPING;
             case STARTING -> BrokerRegistration.State.STARTING;
-            default -> throw new NewerVersionException("a node in state " + code + " was");
+            default -> throw new NewerVersionException("broker state " + code + " was");
         };
     }
 

@@ -41,8 +41,8 @@ public final class JournalClusterStore implements ClusterStore {
         if (journal.tail().last().term() > 0) {
             String voters = journal.tail().voters().stream().sorted().toList().toString();
             journal.close();
-            throw new IOException(directory.toAbsolutePath() + " belongs to a node of the cluster of nodes " + voters
-                    + ": start it with --cluster, or give this node another directory with log.dirs.");
+            throw new IOException(directory.toAbsolutePath() + " belongs to a member of a cluster with voters " + voters
+                    + ". Start the broker with --cluster, or set log.dirs to a different directory.");
         }
         return new JournalClusterStore(journal);
     }

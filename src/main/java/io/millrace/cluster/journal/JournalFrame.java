@@ -93,7 +93,7 @@ sealed interface JournalFrame {
             case 3 -> new Stamped(StampFields.readEntry(in));
             case 4 -> new Promise(in.readLong());
             case 5 -> new Summary(StampFields.readStamp(in), StampFields.readVoters(in), in.readLong());
-            default -> throw new NewerVersionException("a frame of kind " + kind + " was");
+            default -> throw new NewerVersionException("a frame of type " + kind + " was");
         };
     }
 

@@ -39,7 +39,7 @@ final class JournalLock implements AutoCloseable {
         }
         channel.close();
         throw new IOException(directory.toAbsolutePath()
-                + " is in use by another process: stop it, or give this node another directory with log.dirs.");
+                + " is in use by another process. Stop that process, or set log.dirs to a different directory.");
     }
 
     @Override

@@ -71,10 +71,10 @@ final class LaterChangeCodec {
 
     static MetadataChange read(byte number, DataInput in) throws IOException {
         ChangeKind kind = ChangeKind.numbered(number)
-                .orElseThrow(() -> new NewerVersionException("a change of kind " + number + " was"));
+                .orElseThrow(() -> new NewerVersionException("a metadata record of type " + number + " was"));
         return switch (kind) {
             case FIRST, STREAMS_GROUPS, TERM_CHECKS, BACKUP_BUNDLES ->
-                throw new IOException("kind " + number + " is none of the later ones");
+                throw new IOException("unexpected metadata record type " + number);
             case KAFKA_TAKEN_OVER ->
                 new KafkaTakenOver(new KafkaLegacy(in.readUTF(), Fields.readList(in, Fields::readKafkaRecord)));
             case USER -> new UserChanged(in.readUTF(), Fields.readList(in, CredentialFields::read));
@@ -99,8 +99,8 @@ final class LaterChangeCodec {
     /** Rejects an unsupported level, because later changes may be of kinds that this version cannot apply. */
     private static LevelRaised level(int level) throws NewerVersionException {
         if (level > ChangeKind.HIGHEST) {
-            throw new NewerVersionException("the cluster has reached level " + level
-                    + ", and this version follows up to " + ChangeKind.HIGHEST + ": the metadata was");
+            throw new NewerVersionException("the cluster is at feature level " + level
+                    + ", but this version supports only levels up to " + ChangeKind.HIGHEST + ": the metadata was");
         }
         return new LevelRaised(level);
     }

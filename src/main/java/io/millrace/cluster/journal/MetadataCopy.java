@@ -43,7 +43,7 @@ public final class MetadataCopy {
         while (position < bytes.length) {
             Optional<JournalFrame.Located> located = JournalFrame.decode(bytes, position);
             if (located.isEmpty() || !(located.get().frame() instanceof JournalFrame.Snapshot part)) {
-                throw new IOException("The copy of the metadata is damaged at byte " + position + ".");
+                throw new IOException("The metadata backup is corrupt at byte " + position + ".");
             }
             state = state.apply(part.changes()).at(part.version());
             position = located.get().nextPosition();

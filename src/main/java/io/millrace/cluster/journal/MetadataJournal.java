@@ -46,11 +46,12 @@ public final class MetadataJournal implements Journal, AutoCloseable {
     private static final int SPARE_BYTES = 1 << 20;
 
     private static final String ALONE =
-            "Restore it from a copy, or move it away to begin anew: topics are found again in the log"
-                    + " directories, their configs are not.";
+            "Restore it from a backup, or move it out of the directory to start with empty metadata. In"
+                    + " that case, topics are imported from the log directories, but their configs are lost.";
     private static final String AMONG_OTHERS =
-            "Move it away and start this node again: it gets the metadata from the other nodes of its cluster. Restore no"
-                    + " older copy: the others might lose what it lacks.";
+            "Move it out of the directory and restart the broker, which then replicates the metadata from"
+                    + " the other voters. Do not restore an older backup: the cluster could lose the entries that"
+                    + " the backup lacks.";
 
     private final Path path;
     /** Recovery advice for the error message if the log is unusable. */
@@ -133,8 +134,8 @@ public final class MetadataJournal implements Journal, AutoCloseable {
             return JournalLock.take(directory);
         } catch (FileSystemException unusable) {
             throw new IOException(
-                    "The data directory " + directory.toAbsolutePath() + " cannot be used: " + FileReasons.of(unusable)
-                            + ". It has to be a directory that this user can write to; log.dirs names another one.",
+                    "Cannot use the data directory " + directory.toAbsolutePath() + ": " + FileReasons.of(unusable)
+                            + ". It must be a directory that is writable by this user. Set log.dirs to use a different one.",
                     unusable);
         }
     }
@@ -239,7 +240,7 @@ public final class MetadataJournal implements Journal, AutoCloseable {
                 allocated += channel.write(zeros, allocated);
             }
         } catch (IOException full) {
-            LOG.debug("{} has {} bytes of spare room left", path, allocated - end, full);
+            LOG.debug("{} has {} bytes of preallocated space left", path, allocated - end, full);
         }
     }
 
@@ -265,7 +266,7 @@ public final class MetadataJournal implements Journal, AutoCloseable {
     }
 
     private void replay(byte[] file) throws IOException {
-        snapshotEnd = JournalSnapshot.endOf(file).orElseThrow(() -> unusable("does not begin as it should"));
+        snapshotEnd = JournalSnapshot.endOf(file).orElseThrow(() -> unusable("does not begin with a valid snapshot"));
         int position = JournalSnapshot.HEADER_BYTES;
         Optional<JournalFrame.Located> located = decode(file, position);
         while (located.isPresent()) {
@@ -275,7 +276,7 @@ public final class MetadataJournal implements Journal, AutoCloseable {
         }
         end = position;
         if (position < snapshotEnd) {
-            throw unusable("is damaged at byte " + position + ", within its snapshot");
+            throw unusable("is corrupt at byte " + position + ", inside its snapshot");
         }
         allocated = file.length;
         if (position < file.length && !(spareBytes > 0 && isSpare(file, position))) {
@@ -315,13 +316,13 @@ public final class MetadataJournal implements Journal, AutoCloseable {
             promisedTerm = promise.term();
         } else if (frame instanceof JournalFrame.Commit commit) {
             if (commit.version() != tail.last().version() + 1) {
-                throw unusable("has version %d behind commit %s at byte %d"
+                throw unusable("has version %d out of order after entry %s at byte %d"
                         .formatted(commit.version(), tail.last(), position));
             }
             tail = withCommit(tail, commit.changes());
         } else if (frame instanceof JournalFrame.Stamped stamped) {
             if (!stamped.entry().base().equals(tail.last())) {
-                throw unusable("has commit %s behind commit %s at byte %d"
+                throw unusable("has entry %s out of order after entry %s at byte %d"
                         .formatted(stamped.entry().stamp(), tail.last(), position));
             }
             tail = tail.with(stamped.entry());
@@ -343,11 +344,11 @@ public final class MetadataJournal implements Journal, AutoCloseable {
     private void cutTail(byte[] file, int position) throws IOException {
         for (int later = position + 1; later < file.length; later++) {
             if (JournalFrame.decode(file, later).isPresent()) {
-                throw unusable("is damaged at byte " + position + ", in front of a good commit at byte " + later);
+                throw unusable("is corrupt at byte " + position + ", before a valid entry at byte " + later);
             }
         }
         LOG.warn(
-                "{}: cut away {} bytes of an unfinished commit at byte {}; commit {} is the last",
+                "{}: truncated {} bytes of an incomplete entry at byte {}; the last entry is {}",
                 path,
                 file.length - position,
                 position,
@@ -357,7 +358,7 @@ public final class MetadataJournal implements Journal, AutoCloseable {
     }
 
     private IOException unusable(String what) {
-        return new IOException("The metadata journal " + path + " " + what + ". " + advice);
+        return new IOException("The metadata log " + path + " " + what + ". " + advice);
     }
 
     private void compactWhenLarge() {
@@ -370,7 +371,7 @@ public final class MetadataJournal implements Journal, AutoCloseable {
             LOG.info("{}: compacted from {} to {} bytes", path, before, end);
             repair();
         } catch (IOException failed) {
-            LOG.warn("{}: compaction failed, trying again later: {}", path, failed.getMessage());
+            LOG.warn("{}: compaction failed, will retry: {}", path, failed.getMessage());
         }
         snapshotEnd = end; // also after a failure: retry when the file has doubled
     }

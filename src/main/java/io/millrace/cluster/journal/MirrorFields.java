@@ -74,7 +74,7 @@ final class MirrorFields {
         String link = in.readUTF();
         byte state = in.readByte();
         if (state != OWN && state != FOLLOWS) {
-            throw new IOException("a mirror in state " + state + " was written by a newer version");
+            throw new IOException("mirror state " + state + " was written by a newer version");
         }
         return new MirrorTopic(link, state == FOLLOWS);
     }

@@ -12,6 +12,6 @@ public final class NewerVersionException extends IOException {
      * @param what what was written, including the verb
      */
     NewerVersionException(String what) {
-        super(what + " written by a newer version: start that version instead");
+        super(what + " written by a newer version of Millrace; run that version instead");
     }
 }

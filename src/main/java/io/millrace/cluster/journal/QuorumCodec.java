@@ -53,7 +53,7 @@ public final class QuorumCodec {
     public static Entry decodeEntry(byte[] bytes) throws IOException {
         DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes));
         if (in.readByte() != ENTRY) {
-            throw newer("the head register");
+            throw newer("the CP register value");
         }
         return StampFields.readEntry(in);
     }
@@ -150,7 +150,7 @@ public final class QuorumCodec {
             case VOUCHED -> new Message.Vouched(in.readLong(), readHistory(in));
             case PROPOSE -> new Message.Propose(StampFields.readEntry(in), in.readBoolean());
             case RESIGNED -> new Message.Resigned(in.readLong());
-            default -> throw newer("a message between nodes");
+            default -> throw newer("a metadata quorum message");
         };
     }
 

@@ -52,6 +52,6 @@ final class QuotaFields {
     }
 
     private static IOException newer() {
-        return new NewerVersionException("a quota of an unknown kind was");
+        return new NewerVersionException("a quota of an unknown type was");
     }
 }

@@ -33,7 +33,7 @@ final class RuleFields {
 
     static AccessRuled read(DataInput in) throws IOException {
         ResourcePattern pattern = new ResourcePattern(
-                ResourceKind.of(in.readByte()).orElseThrow(() -> newer("kind of resource")),
+                ResourceKind.of(in.readByte()).orElseThrow(() -> newer("resource type")),
                 in.readUTF(),
                 in.readBoolean());
         return new AccessRuled(pattern, Fields.readList(in, rules -> readRule(rules, pattern)));
@@ -49,6 +49,6 @@ final class RuleFields {
     }
 
     private static IOException newer(String what) {
-        return new NewerVersionException("an access rule about an unknown " + what + " was");
+        return new NewerVersionException("an ACL with an unknown " + what + " was");
     }
 }

@@ -21,7 +21,7 @@ final class SessionFields {
             try {
                 untilMs.put(setting.getKey(), Long.valueOf(setting.getValue()));
             } catch (NumberFormatException damaged) {
-                throw new IOException("the end of a login is no number: " + setting.getValue(), damaged);
+                throw new IOException("the session end time is not a number: " + setting.getValue(), damaged);
             }
         }
         return new EndedSessions(untilMs);

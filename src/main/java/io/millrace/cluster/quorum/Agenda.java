@@ -11,7 +11,7 @@ final class Agenda {
     private static final long PATIENCE_MS = 1_500;
 
     private Duty duty = new Following();
-    private String obstacle = "no node leads the metadata yet";
+    private String obstacle = "the metadata quorum has not elected a leader yet";
     private long nowMs;
     private long deadlineMs;
 

@@ -52,7 +52,7 @@ final class Attempt {
     Optional<Entry> entryBehind(JournalState history, int writer, long sequence) {
         Entry tried = entry;
         if (tried != null) {
-            Invariants.check(tried.base().equals(history.last()), "%s tried behind %s", tried, history.last());
+            Invariants.check(tried.base().equals(history.last()), "%s was proposed after %s", tried, history.last());
             return Optional.of(tried);
         }
         Stamp last = history.last();
@@ -85,7 +85,8 @@ final class Attempt {
         }
         Optional<Stamp> winner = recent.at(tried.stamp().version());
         if (winner.isEmpty()) {
-            return Optional.of(new Undecided("others committed too much since to tell what became of this change"));
+            return Optional.of(new Undecided(
+                    "too many entries have been committed since to determine the outcome of this change"));
         }
         boolean mine = winner.get().equals(tried.stamp());
         return Optional.of(new Decided(mine ? new Committed(effective.state()) : new Conflict(effective.state())));

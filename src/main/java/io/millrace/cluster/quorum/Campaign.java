@@ -62,9 +62,9 @@ public final class Campaign {
                 .collect(Collectors.toSet());
         if (clusters.size() > 1) {
             return new Waiting(
-                    "the metadata journals of nodes %s are of different clusters, %s: start each node with the"
-                                    .formatted(written, clusters)
-                            + " data directory of this cluster");
+                    ("the metadata logs of brokers %s belong to different clusters, %s: start every broker with a"
+                                    + " data directory of this cluster")
+                            .formatted(written, clusters));
         }
         Map.Entry<Integer, Promised> longest = promises.entrySet().stream()
                 .reduce((one, other) -> last(other).isAfter(last(one)) ? other : one)

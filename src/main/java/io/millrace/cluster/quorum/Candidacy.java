@@ -72,7 +72,7 @@ final class Candidacy {
                 .toList()
                 .indexOf(nodeId);
         if (turn < 0) {
-            agenda.waitFor("no node of %s leads the metadata yet".formatted(voters));
+            agenda.waitFor("voters %s have not elected a leader yet".formatted(voters));
             hearing.restart();
         } else if (!Majority.of(voters, peers.alive())
                 && keeper.promised(NO_TERM).changed()) {

@@ -15,6 +15,7 @@ public interface Founders {
     static Founders atLeast(int count) {
         return nodes -> nodes.size() >= count
                 ? ""
-                : "%d nodes are needed to found a cluster, but only nodes %s are here".formatted(count, nodes);
+                : "%d brokers are required to bootstrap a cluster, but only brokers %s have joined"
+                        .formatted(count, nodes);
     }
 }

@@ -167,7 +167,10 @@ public final class JournalKeeper {
     /** Installs a snapshot followed by an entry that the caller created or read. */
     public void install(JournalState base, Entry entry, List<Stamp> recentStamps) throws IOException {
         Invariants.check(
-                entry.stamp().term() >= term(), "term=%d of %d", entry.stamp().term(), term());
+                entry.stamp().term() >= term(),
+                "entry term %d is below the current term %d",
+                entry.stamp().term(),
+                term());
         journal.install(base.with(entry));
         recent.replaceBy(recentStamps);
         recent.add(entry.stamp());

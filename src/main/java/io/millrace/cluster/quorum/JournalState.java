@@ -21,7 +21,7 @@ public record JournalState(Stamp last, Set<Integer> voters, ClusterState state) 
         voters = Set.copyOf(voters);
         Invariants.check(
                 last.version() == state.image().version(),
-                "stamped version=%d image version=%d",
+                "log version=%d image version=%d",
                 last.version(),
                 state.image().version());
     }

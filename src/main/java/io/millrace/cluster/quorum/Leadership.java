@@ -61,7 +61,7 @@ final class Leadership {
         }
         Set<Integer> voters = keeper.effective().voters();
         if (!voters.contains(nodeId) || !vouching.isFollowedBy(voters, agenda.nowMs())) {
-            resign("a majority of nodes %s does not answer this one".formatted(voters));
+            resign("the leader lost contact with a majority of voters %s".formatted(voters));
         } else if (keeper.highestTerm() > keeper.tail().last().term()) {
             agenda.follow(); // a node voted in a higher term and will reject this one
             hearing.skipTurn(agenda.nowMs());

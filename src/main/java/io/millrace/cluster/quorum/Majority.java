@@ -17,7 +17,8 @@ public final class Majority {
 
     /** Returns a sentence fragment that reports the missing majority and tells the operator what to do. */
     static String missing(Set<Integer> voters, Set<Integer> here) {
-        return "%d metadata journals of nodes %s are needed, but only those of nodes %s are here: start the others. If their disks are lost for good, see millrace cluster recover"
+        return ("a quorum requires %d of voters %s, but only %s are available. Start the other brokers. If"
+                        + " their disks are permanently lost, see 'millrace cluster recover'")
                 .formatted(needed(voters), new TreeSet<>(voters), new TreeSet<>(here));
     }
 }

@@ -44,7 +44,7 @@ final class Proposals {
      * its clock did not advance.
      */
     void take(Proposal proposal) {
-        abandon("no answer in time");
+        abandon("the request timed out");
         attempt = new Attempt(proposal);
     }
 
@@ -60,7 +60,7 @@ final class Proposals {
     void expire(String why) {
         Attempt waiting = attempt;
         if (waiting != null && waiting.isOverdue(agenda.nowMs())) {
-            answer(waiting, new Undecided(why.isEmpty() ? "no answer in time" : why));
+            answer(waiting, new Undecided(why.isEmpty() ? "the request timed out" : why));
         }
     }
 
@@ -83,7 +83,7 @@ final class Proposals {
         }
         Optional<Entry> entry = waiting.entryBehind(keeper.effective(), nodeId, sequence++);
         if (entry.isEmpty()) {
-            answer(waiting, new Proposal.Refused("one change registers or removes one node, and this one several"));
+            answer(waiting, new Proposal.Refused("only one voter can be added or removed at a time"));
         }
         return entry;
     }

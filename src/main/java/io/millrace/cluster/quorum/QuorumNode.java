@@ -108,9 +108,9 @@ public final class QuorumNode {
         if (hearing.isLed(agenda.nowMs())) {
             return catchUp.isLevel()
                     ? ""
-                    : "the history that node %d leads is missing here".formatted(hearing.leader());
+                    : "this broker has not caught up with the metadata log of leader %d".formatted(hearing.leader());
         }
-        return agenda.obstacle().isEmpty() ? "no node leads the metadata" : agenda.obstacle();
+        return agenda.obstacle().isEmpty() ? "the metadata quorum has no leader" : agenda.obstacle();
     }
 
     /** Updates the live members, which are given oldest first. */

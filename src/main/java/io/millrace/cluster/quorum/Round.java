@@ -34,7 +34,7 @@ public final class Round {
 
     @Override
     public String toString() {
-        return "commit %s is in the journals of nodes %s; a majority of nodes %s is needed"
+        return "entry %s is replicated on brokers %s, but committing it requires a majority of voters %s"
                 .formatted(entry.stamp(), holders, entry.votersAfter());
     }
 }

@@ -15,7 +15,7 @@ final class Agenda {
     private static final long RETRY_MS = 100;
 
     private Step step = new Idle();
-    private String obstacle = "the head register was not read yet";
+    private String obstacle = "the CP register has not been read yet";
     private long nowMs;
     private long stepDeadlineMs;
     /** The time of the next register read if the node is idle. */

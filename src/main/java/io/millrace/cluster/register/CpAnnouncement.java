@@ -34,7 +34,7 @@ final class CpAnnouncement {
         try {
             BROADCAST.invokeExact(groups);
         } catch (Throwable failed) {
-            LOG.info("The CP members were not announced, to be tried again: {}", failed.toString());
+            LOG.info("Failed to announce the CP members, will retry: {}", failed.toString());
         }
     }
 }

@@ -66,7 +66,7 @@ final class CpUpkeep {
     private long promotedAtMs = NEVER;
     private long announceUntilMs = NEVER;
     private long quietUntilMs = NEVER;
-    private String obstacle = "the CP subsystem was not looked at yet";
+    private String obstacle = "the CP subsystem has not been checked yet";
 
     /**
      * @param wantRestart called with the reason, as a sentence fragment, when this broker can recover only by
@@ -118,7 +118,7 @@ final class CpUpkeep {
             busy = false;
             quietUntilMs = isQuiet(nowMs) ? nowMs + QUIET_MS : nowMs;
             if (done.failed()) {
-                LOG.info("Upkeep of the CP subsystem, to be tried again: {}", String.valueOf(done.cause()));
+                LOG.info("CP subsystem maintenance failed, will retry: {}", String.valueOf(done.cause()));
             }
         });
     }
@@ -136,9 +136,10 @@ final class CpUpkeep {
         silentSinceMs = NEVER;
         headSilentSinceMs = NEVER;
         obstacle = members().size() < cpMemberCount
-                ? "%d nodes are needed to begin with, and %d are here: start more of them"
+                ? ("%d brokers are required to initialize the CP subsystem, but only %d have joined: start more"
+                                + " brokers")
                         .formatted(cpMemberCount, members().size())
-                : "the nodes are about to found the CP subsystem";
+                : "the brokers are about to initialize the CP subsystem";
         if (discoveringSinceMs == NEVER || members().size() < cpMemberCount) {
             discoveringSinceMs = nowMs;
         }
@@ -159,7 +160,7 @@ final class CpUpkeep {
                         },
                         silence -> {
                             silentSinceMs = silentSinceMs == NEVER ? nowMs : silentSinceMs;
-                            obstacle = "the CP subsystem has no majority (" + silence.getMessage() + ")";
+                            obstacle = "the CP subsystem has no quorum (" + silence.getMessage() + ")";
                             return isOverdue(silentSinceMs, nowMs) ? reset() : Future.succeededFuture();
                         });
     }
@@ -180,11 +181,12 @@ final class CpUpkeep {
 
     private Future<Void> reset() {
         if (!isMaster() || members().size() < cpMemberCount) {
-            obstacle = "the CP subsystem has no majority; %d nodes are needed to build it anew, and %d are here"
+            obstacle = "the CP subsystem has no quorum; %d brokers are required to reset it, and %d are available"
                     .formatted(cpMemberCount, members().size());
             return Future.succeededFuture();
         }
-        LOG.warn("The CP subsystem has lost its majority: builds it anew; journals tell what it held");
+        LOG.warn("The CP subsystem has lost its quorum. Resetting it and restoring its state from the metadata"
+                + " logs");
         silentSinceMs = NEVER;
         headSilentSinceMs = NEVER;
         return within(CHANGE_DEADLINE_MS, management.reset());
@@ -193,12 +195,14 @@ final class CpUpkeep {
     private Future<Void> tend(Collection<CPMember> cpMembers, long nowMs) {
         if (management.getLocalCPMember() != null) {
             promotedAtMs = NEVER;
-            obstacle = missingGroups().isEmpty() ? "" : "Raft groups without a leader here: " + missingGroups();
+            obstacle = missingGroups().isEmpty()
+                    ? ""
+                    : "Raft groups with no leader known to this broker: " + missingGroups();
             return Future.succeededFuture();
         }
         Optional<CPMember> replaced = replaceable(cpMembers);
         if (replaced.isPresent()) {
-            LOG.info("Removes CP member {}, whose process is gone", replaced.get());
+            LOG.info("Removing CP member {}, whose process has exited", replaced.get());
             return within(
                     CHANGE_DEADLINE_MS, management.removeCPMember(replaced.get().getUuid()));
         }
@@ -206,13 +210,13 @@ final class CpUpkeep {
             obstacle = "";
             return Future.succeededFuture();
         }
-        obstacle = "this node is not yet a CP member";
+        obstacle = "this broker is not yet a CP member";
         if (promotedAtMs != NEVER && nowMs - promotedAtMs > PROMOTION_PATIENCE_MS) {
-            wantRestart.accept("its promotion to CP member has no effect");
+            wantRestart.accept("the promotion to CP member did not take effect");
         }
         return within(CHANGE_DEADLINE_MS, management.promoteToCPMember()).onSuccess(promoted -> {
             promotedAtMs = promotedAtMs == NEVER ? nowMs : promotedAtMs;
-            LOG.info("Asked for promotion to CP member");
+            LOG.info("Requested promotion to CP member");
         });
     }
 

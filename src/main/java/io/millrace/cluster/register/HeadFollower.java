@@ -106,7 +106,7 @@ final class HeadFollower {
             agenda.rest(); // the register has advanced since: read it again
         } else {
             agenda.become(new Fetching(head));
-            agenda.waitFor("the history up to commit " + head.stamp() + " is missing here");
+            agenda.waitFor("this broker has not caught up with the metadata log up to entry " + head.stamp());
             peers.tellAnyOther(new Fetch());
         }
     }

@@ -139,7 +139,7 @@ final class HeadRegister {
         if (asked != null && asked.isComplete()) {
             proxy = null;
         }
-        return Future.succeededFuture(new Unknown("the head register does not answer ("
+        return Future.succeededFuture(new Unknown("the CP register is not responding ("
                 + failure.getClass().getSimpleName() + "): " + failure.getMessage()));
     }
 

@@ -135,7 +135,7 @@ public final class RegisterDriver implements HeadPort, EarlierWay.Maker {
 
     private static <T> T started(@Nullable T part) {
         if (part == null) {
-            throw new IllegalStateException("the register's driver is not started");
+            throw new IllegalStateException("the CP register driver has not been started");
         }
         return part;
     }

@@ -104,12 +104,13 @@ final class TermStart {
                         || founders.missing(peers.heard()).isEmpty()
                 : Majority.of(tail.voters(), peers.heard());
         if (!tail.isBlank() && !Majority.of(tail.voters(), peers.alive())) {
-            agenda.waitFor("%d metadata journals of nodes %s are needed, but only nodes %s are here"
+            agenda.waitFor("a quorum requires %d of voters %s, but only %s are available"
                     .formatted(Majority.needed(tail.voters()), tail.voters(), peers.alive()));
         } else if (!peers.isFirst()) {
-            agenda.waitFor("another node is to gather a majority of metadata journals");
+            agenda.waitFor("another broker is expected to start the election");
         } else if (!enough) {
-            agenda.waitFor("of the nodes %s that are here only %s have spoken".formatted(peers.alive(), peers.heard()));
+            agenda.waitFor(
+                    "brokers %s are available, but only %s have responded".formatted(peers.alive(), peers.heard()));
         } else if (agenda.nowMs() >= notBeforeMs) {
             begin(highestKnown() + 1, observedHead);
         }

@@ -140,8 +140,7 @@ public final class ControllerVerticle extends VerticleBase implements MetadataCo
             context.runOnContext(arrived -> turn());
         } else {
             promise.complete(Outcome.refused(
-                    Reason.THROTTLED,
-                    CommandQueue.MAX_WAITING + " changes of metadata are waiting already: try again later."));
+                    Reason.THROTTLED, CommandQueue.MAX_WAITING + " metadata changes are already queued. Retry later."));
         }
         return promise.future();
     }
@@ -221,7 +220,7 @@ public final class ControllerVerticle extends VerticleBase implements MetadataCo
         try {
             commit(batch);
         } catch (IOException failed) {
-            LOG.error("Metadata was not committed: {}", failed.getMessage());
+            LOG.error("Failed to commit a metadata change: {}", failed.getMessage());
             Refusal refusal = refusalOf(failed);
             batch.forEach(command -> command.refuse(refusal.reason(), refusal.message()));
             context.runOnContext(next -> turn());
@@ -231,13 +230,15 @@ public final class ControllerVerticle extends VerticleBase implements MetadataCo
     /** Reports a missing quorum as a timeout, as Kafka's controller does, rather than as a misleading storage error. */
     private static Refusal refusalOf(IOException failed) {
         return failed instanceof UndecidedCommit
-                ? new Refusal(Reason.TIMED_OUT, "No majority of the nodes answered in time. " + failed.getMessage())
+                ? new Refusal(
+                        Reason.TIMED_OUT,
+                        "Timed out waiting for a majority of the metadata quorum. " + failed.getMessage())
                 : new Refusal(Reason.STORAGE_ERROR, "The change could not be written to disk: " + failed.getMessage());
     }
 
     private void refuseAll() {
         while (!queue.isEmpty()) {
-            queue.take().forEach(command -> command.refuse(Reason.SHUTTING_DOWN, "This node is stopping."));
+            queue.take().forEach(command -> command.refuse(Reason.SHUTTING_DOWN, "The broker is shutting down."));
         }
     }
 
@@ -259,7 +260,7 @@ public final class ControllerVerticle extends VerticleBase implements MetadataCo
             }
             state = ((CommitOutcome.Conflict) outcome).current();
         }
-        throw new IOException("others changed the metadata " + MAX_ATTEMPTS + " times in between");
+        throw new IOException("it conflicted with concurrent metadata changes " + MAX_ATTEMPTS + " times");
     }
 
     /**
@@ -282,7 +283,7 @@ public final class ControllerVerticle extends VerticleBase implements MetadataCo
                 if (next.brokersMovedSince(state) > 1) {
                     command.refuse(
                             Reason.THROTTLED,
-                            "Another node is being registered or removed: try again when that is done.");
+                            "Another broker is being registered or removed. Retry after that change completes.");
                     continue;
                 }
                 ClusterImage before = current.image();

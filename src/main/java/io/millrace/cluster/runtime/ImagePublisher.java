@@ -81,7 +81,7 @@ final class ImagePublisher {
         told.onComplete(result -> {
             if (result.failed()) {
                 LOG.error(
-                        "Metadata version {} is committed, but this node could not act on all of it",
+                        "Metadata version {} is committed, but this broker failed to apply all of it",
                         state.image().version(),
                         result.cause());
             }

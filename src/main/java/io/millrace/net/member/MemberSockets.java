@@ -47,7 +47,7 @@ public final class MemberSockets {
                                 keys));
             } catch (SSLException unusable) {
                 throw new UnusableKeysException(
-                        "TLS between nodes cannot be set up: " + unusable.getMessage(), unusable);
+                        "Cannot initialize inter-broker TLS: " + unusable.getMessage(), unusable);
             }
         }
     }

@@ -96,13 +96,13 @@ public final class ConnectionCapacity {
         }
         String reason;
         if (count.get() > maxCount && !mayBorrowFile()) {
-            reason = "the broker has " + (count.get() - 1) + " connections, the most that its open-file limit of "
-                    + fileLimit + " allows. Raise that limit (ulimit -n, or LimitNOFILE with systemd).";
+            reason = "the broker has " + (count.get() - 1) + " connections, the maximum for its open-file limit of "
+                    + fileLimit + ". Increase the limit (ulimit -n, or LimitNOFILE with systemd).";
         } else if (!heapAdmits) {
             reason = heap.reject("accept a connection");
         } else if (kind.isHttp() && (httpCount.get() > maxCount / 2 || httpBytes.get() > heap.limitBytes() / 2)) {
-            reason = (httpCount.get() - 1) + " HTTP connections take half of what "
-                    + heap.use().setting() + " or the open-file limit (ulimit -n) allows. Raise these limits.";
+            reason = (httpCount.get() - 1) + " HTTP connections use half of the capacity allowed by "
+                    + heap.use().setting() + " or the open-file limit (ulimit -n). Increase these limits.";
         } else {
             return true;
         }
@@ -142,7 +142,7 @@ public final class ConnectionCapacity {
         long nowMs = clock.monotonicMs();
         long dueMs = nextLogMs.get();
         if (nowMs >= dueMs && nextLogMs.compareAndSet(dueMs, nowMs + LOG_INTERVAL_MS)) {
-            log.warn("{}: closing the connection: {} ({} rejected since the start)", clientAddress, reason, total);
+            log.warn("{}: closing the connection: {} ({} rejected since startup)", clientAddress, reason, total);
         }
     }
 

@@ -99,7 +99,7 @@ public final class FrameSpool implements Closeable {
         lock.lock();
         try {
             if (usedBytes.get() + BLOCK_BYTES > maxBytes) {
-                throw new IOException("incomplete requests already take queued.max.request.spool.bytes=" + maxBytes);
+                throw new IOException("incomplete requests have reached queued.max.request.spool.bytes=" + maxBytes);
             }
             int block = usedBlocks.nextClearBit(0);
             usedBlocks.set(block);
@@ -138,7 +138,7 @@ public final class FrameSpool implements Closeable {
     }
 
     private FileChannel create() throws IOException {
-        IOException failure = new IOException("no file can be created in " + directories);
+        IOException failure = new IOException("cannot create a spool file in " + directories);
         for (Path directory : directories) {
             try {
                 return FileChannel.open(

@@ -93,7 +93,7 @@ public final class Reservation {
 
     /** Empties this reservation and returns its pool. The caller must release {@link #heldBytes} there. */
     public MemoryPool handOver() {
-        Invariants.check(isHeld(), "no bytes are held");
+        Invariants.check(isHeld(), "no bytes are reserved");
         MemoryPool holder = Objects.requireNonNull(pool);
         pool = null;
         return holder;

@@ -89,7 +89,7 @@ final class FrameSocket extends ChannelInboundHandlerAdapter {
 
     private void recordsLost(IOException cause) {
         log.warn(
-                "{}: closing the connection, records that were to be copied cannot be read: {}",
+                "{}: closing the replication connection: the records to replicate cannot be read: {}",
                 remote(),
                 cause.getMessage());
         close();
@@ -121,7 +121,7 @@ final class FrameSocket extends ChannelInboundHandlerAdapter {
     private boolean hasFrame() {
         Optional<String> violation = frames.violation();
         violation.ifPresent(reason -> {
-            log.warn("{}: closing the connection of another node: {}", remote(), reason);
+            log.warn("{}: closing the replication connection: {}", remote(), reason);
             close();
         });
         return violation.isEmpty() && frames.hasFrame();
@@ -150,7 +150,7 @@ final class FrameSocket extends ChannelInboundHandlerAdapter {
         if (cause instanceof IOException) {
             log.debug("{}: connection lost: {}", remote(), cause.toString());
         } else {
-            log.error("{}: closing the connection of another node after an unexpected failure", remote(), cause);
+            log.error("{}: closing the replication connection after an unexpected error", remote(), cause);
         }
         close();
     }

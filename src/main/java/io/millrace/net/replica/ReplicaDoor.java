@@ -88,7 +88,7 @@ final class ReplicaDoor implements FrameSocket.Listener {
     Future<Void> open() {
         return server.listen(options.port(), options.host())
                 .recover(failure -> Future.failedFuture(new ListenException(
-                        options.host() + ":" + options.port() + " for replicas", "replication.port=", failure)))
+                        options.host() + ":" + options.port() + " for replication", "replication.port=", failure)))
                 .compose(bound -> {
                     addressRequests.handler(asked -> asked.reply(place()));
                     return addressRequests.completion();
@@ -115,7 +115,9 @@ final class ReplicaDoor implements FrameSocket.Listener {
             } else if (frame.equals(token)) {
                 trusted.add(from);
             } else {
-                log.warn("{}: closing the connection: it does not know this node's token", from.remote());
+                log.warn(
+                        "{}: closing the connection: the peer did not present this broker's replication token",
+                        from.remote());
                 from.close();
             }
         } finally {
@@ -125,7 +127,10 @@ final class ReplicaDoor implements FrameSocket.Listener {
 
     private void answer(FrameSocket from, ByteBuf frame) {
         if (frame.readableBytes() < Frames.CORRELATION_BYTES) {
-            log.warn("{}: closing the connection: a request of {} bytes", from.remote(), frame.readableBytes());
+            log.warn(
+                    "{}: closing the connection: a request of {} bytes is too short",
+                    from.remote(),
+                    frame.readableBytes());
             from.close();
             return;
         }
@@ -149,7 +154,9 @@ final class ReplicaDoor implements FrameSocket.Listener {
 
     /** Of a cluster that this node is not in any more it cannot take its address back, and nobody there asks for it. */
     private Future<Void> alreadyOut(Throwable failure) {
-        log.info("Replicas' requests end without the address being taken back: {}", failure.toString());
+        log.info(
+                "Stopped serving replica fetch requests without unregistering the event bus address: {}",
+                failure.toString());
         return Future.succeededFuture();
     }
 }

@@ -88,7 +88,7 @@ final class ReplicaLink implements FrameSocket.Listener {
         Asked asked = frame.readableBytes() < Frames.CORRELATION_BYTES ? null : pending.remove(frame.readLong());
         if (asked == null) {
             frame.release();
-            end(new IOException(from.remote() + " answered what it was not asked"));
+            end(new IOException(from.remote() + " sent a response that matches no request"));
             return;
         }
         asked.promise().complete(new ReceivedMessage(frame.nioBuffer(), frame::release));
@@ -104,9 +104,9 @@ final class ReplicaLink implements FrameSocket.Listener {
         long nowNanos = clock.nowNanos();
         boolean late = pending.values().stream().limit(1).anyMatch(oldest -> nowNanos - oldest.deadlineNanos() >= 0);
         if (late) {
-            end(new TimeoutException("no answer came in time"));
+            end(new TimeoutException("the request timed out"));
         } else if (pending.isEmpty() && nowNanos - lastUseNanos >= IDLE_MAX_NANOS) {
-            end(new IOException("the connection was not used"));
+            end(new IOException("the connection was idle"));
         }
     }
 

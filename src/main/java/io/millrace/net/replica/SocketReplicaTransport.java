@@ -86,7 +86,7 @@ public final class SocketReplicaTransport implements ReplicaTransport {
                         new DeliveryOptions().setSendTimeout(CONNECT_TIMEOUT_MS))
                 .compose(reply -> open(reply.body(), context, link))
                 .onFailure(failure -> link.end(
-                        new IOException("node " + toNodeId + " cannot be connected to: " + SocketReasons.of(failure))));
+                        new IOException("cannot connect to broker " + toNodeId + ": " + SocketReasons.of(failure))));
     }
 
     private Future<?> open(JsonObject place, ContextInternal context, ReplicaLink link) {
@@ -134,7 +134,7 @@ public final class SocketReplicaTransport implements ReplicaTransport {
     public void disconnect(int otherId) {
         ReplicaLink link = links.remove(otherId);
         if (link != null) {
-            link.end(new IOException("node " + otherId + " left the cluster"));
+            link.end(new IOException("broker " + otherId + " left the cluster"));
         }
         stopLookingIfUnused();
     }
@@ -143,7 +143,7 @@ public final class SocketReplicaTransport implements ReplicaTransport {
 
     @Override
     public Future<Void> serve(Function<ByteBuffer, Future<OutgoingMessage>> handler) {
-        Invariants.check(door.isEmpty(), "node %d serves replicas already", nodeId);
+        Invariants.check(door.isEmpty(), "broker %d is already serving replica fetch requests", nodeId);
         ReplicaDoor opening = new ReplicaDoor(vertx, allocator, nodeId, options, handler);
         door = Optional.of(opening);
         return opening.open();

@@ -104,6 +104,6 @@ final class FlushGroup<M extends FlushMember> {
             return null;
         }
         Exception failure = failures[index];
-        return failure == null ? new IOException("the flush ended before it came to this log") : failure;
+        return failure == null ? new IOException("the flush ended before it reached this log") : failure;
     }
 }

@@ -84,7 +84,7 @@ public final class Flusher {
                         .onComplete(done -> {
                             prepared--;
                             if (done.failed() && !(done.cause() instanceof RejectedExecutionException)) {
-                                LOG.error("Preparing space for a log broke off", done.cause());
+                                LOG.error("Log preallocation failed", done.cause());
                             }
                         });
             });

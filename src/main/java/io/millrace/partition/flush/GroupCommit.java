@@ -97,7 +97,7 @@ public final class GroupCommit<M extends FlushMember> {
         underWay = true;
         flusher.force(group).onComplete(done -> {
             if (done.failed()) {
-                log.error("A flush of {} partitions broke off", group.count(), done.cause());
+                log.error("Failed to flush {} partitions", group.count(), done.cause());
             }
             underWay = false;
             try {

@@ -45,8 +45,7 @@ public final class StorageHealth {
                     "the process has too many open files (ulimit -n) to write in " + partitionLog.directory());
         }
         return writesFail || forcesFail
-                ? Optional.of("the disk does not take " + (writesFail ? "writes" : "forces") + " in "
-                        + partitionLog.directory())
+                ? Optional.of((writesFail ? "writes" : "fsyncs") + " are failing in " + partitionLog.directory())
                 : Optional.empty();
     }
 
@@ -64,7 +63,7 @@ public final class StorageHealth {
         try {
             partitionLog.probeDisk();
         } catch (IOException still) {
-            log.debug("{}: the disk still takes no writes", partitionLog.topicPartition(), still);
+            log.debug("{}: writes are still failing", partitionLog.topicPartition(), still);
             return false;
         }
         writesFail = false;
@@ -75,14 +74,14 @@ public final class StorageHealth {
         writesFail = false;
         if (toldOfWrites) {
             toldOfWrites = false;
-            log.info("{} writes work again in {}", partitionLog.topicPartition(), partitionLog.directory());
+            log.info("{}: writes are succeeding again in {}", partitionLog.topicPartition(), partitionLog.directory());
         }
     }
 
     public void forced() {
         if (forcesFail) {
             forcesFail = false;
-            log.info("{} forces work again in {}", partitionLog.topicPartition(), partitionLog.directory());
+            log.info("{}: fsyncs are succeeding again in {}", partitionLog.topicPartition(), partitionLog.directory());
         }
     }
 
@@ -98,7 +97,7 @@ public final class StorageHealth {
     }
 
     public Refusal forceFailed(Exception failure) {
-        Refusal refusal = refusal("could not force what was written to the disk", failure);
+        Refusal refusal = refusal("could not fsync", failure);
         outOfDescriptors = FileReasons.isOutOfDescriptors(failure);
         if (!forcesFail) {
             forcesFail = true;
@@ -112,7 +111,7 @@ public final class StorageHealth {
         return new Refusal(
                 Refusal.Reason.STORAGE_ERROR,
                 partitionLog.topicPartition() + ": " + what + " in " + partitionLog.directory() + " ("
-                        + Quoted.inside(failure.getMessage())
-                        + "): " + FileReasons.remedy(failure) + "; writes resume by themselves");
+                        + Quoted.inside(failure.getMessage()) + "): " + FileReasons.remedy(failure)
+                        + "; writes resume automatically");
     }
 }

@@ -142,10 +142,7 @@ final class Compaction {
                 .onSuccess(done -> failing.remove(hosted))
                 .recover(failure -> {
                     if (!isOrderly(failure) && failing.add(hosted)) {
-                        log.warn(
-                                "{} could not be compacted and is tried again: {}",
-                                hosted.topicPartition(),
-                                failure.toString());
+                        log.warn("{}: compaction failed, will retry: {}", hosted.topicPartition(), failure.toString());
                     }
                     return Future.succeededFuture();
                 });
@@ -165,7 +162,7 @@ final class Compaction {
     }
 
     private Future<Void> advance(HostedPartition hosted, long firstDirtyOffset, CleanerCheckpoint checkpoint) {
-        log.info("{} compacted up to offset {}", hosted.topicPartition(), firstDirtyOffset);
+        log.info("{}: compacted up to offset {}", hosted.topicPartition(), firstDirtyOffset);
         return cleaners.<Void>run(() -> {
                     checkpoint.advance(hosted.topicPartition(), firstDirtyOffset);
                     return null;

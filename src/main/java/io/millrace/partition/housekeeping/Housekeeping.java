@@ -86,7 +86,8 @@ public final class Housekeeping {
         long limitBytes = maxHeapBytes / 8;
         if (configuredBytes > limitBytes) {
             log.info(
-                    "Compaction uses {} bytes for keys, an eighth of the heap, instead of log.cleaner.dedupe.buffer.size={}",
+                    "Limiting the compaction dedupe buffer to {} bytes (1/8 of the heap) instead of"
+                            + " log.cleaner.dedupe.buffer.size={}",
                     limitBytes,
                     configuredBytes);
         }
@@ -96,7 +97,7 @@ public final class Housekeeping {
     public void start() {
         control.runOnContext(ignored -> {
             repeat("checkpoint", config::checkpointIntervalMs, this::checkpoint);
-            repeat("removal of files", () -> REMOVAL_MS, this::removeFiles);
+            repeat("file deletion", () -> REMOVAL_MS, this::removeFiles);
             repeat("early checkpoint", () -> BACKLOG_CHECK_MS, this::checkpointLargeBacklog);
             repeat("scrub", () -> Scrubbing.STEP_INTERVAL_MS, scrubbing::step);
             repeat("compaction", () -> compaction.mayHaveWork() ? 0 : compactionPauseMs.getAsLong(), compaction::round);
@@ -150,7 +151,7 @@ public final class Housekeeping {
     private void again(String name, LongSupplier delayMs, Supplier<Future<Void>> job, AsyncResult<Void> done) {
         if (done.failed()) {
             log.warn(
-                    "{} failed and is tried again in {} ms: {}",
+                    "Housekeeping task '{}' failed, retrying in {} ms: {}",
                     name,
                     delayMs.getAsLong(),
                     String.valueOf(done.cause()));

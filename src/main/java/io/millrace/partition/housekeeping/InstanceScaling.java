@@ -35,7 +35,8 @@ public final class InstanceScaling implements ImageListener {
         if (count != verticles.count()) {
             verticles
                     .resize(count)
-                    .onFailure(failure -> log.error("Partitions are not spread over {} instances", count, failure));
+                    .onFailure(failure ->
+                            log.error("Failed to distribute partitions across {} instances", count, failure));
         }
         return Future.succeededFuture();
     }

@@ -66,9 +66,13 @@ public final class ReplicaMoves {
                 .forEach((partition, target) -> directory.all().stream()
                         .filter(hosted -> hosted.topicPartition().equals(partition))
                         .forEach(hosted -> {
-                            log.info("{} begins its move to {} again, which a stop interrupted", partition, target);
+                            log.info(
+                                    "{}: restarting the move to {}, which was interrupted by a shutdown",
+                                    partition,
+                                    target);
                             move(hosted, target)
-                                    .onFailure(failure -> log.warn("{} stays: {}", partition, failure.getMessage()));
+                                    .onFailure(failure -> log.warn(
+                                            "{}: cannot move the replica: {}", partition, failure.getMessage()));
                         }));
     }
 
@@ -98,7 +102,7 @@ public final class ReplicaMoves {
                 })
                 .map(copy -> {
                     follow(hosted, copy)
-                            .onComplete(done -> log.debug("{} move ended: {}", hosted.topicPartition(), done));
+                            .onComplete(done -> log.debug("{}: the move ended: {}", hosted.topicPartition(), done));
                     return null;
                 });
     }
@@ -143,7 +147,7 @@ public final class ReplicaMoves {
         }
         if (!copy.isCancelled()) {
             log.warn(
-                    "{} stays in {}, the move to {} failed: {}",
+                    "{}: the replica remains in {}, because the move to {} failed: {}",
                     hosted.topicPartition(),
                     hosted.log().directory().getParent(),
                     copy.target(),

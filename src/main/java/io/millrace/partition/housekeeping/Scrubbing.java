@@ -85,8 +85,7 @@ final class Scrubbing {
         try {
             return scrub.step(maxBytes);
         } catch (IOException unreadable) {
-            log.warn(
-                    "The search for damaged records leaves a log alone that cannot be read: {}", unreadable.toString());
+            log.warn("The corruption scan is skipping a log that cannot be read: {}", unreadable.toString());
             return 0;
         }
     }

@@ -95,7 +95,7 @@ public final class FollowerWriter {
             return Outcome.refused(
                     Refusal.Reason.CORRUPT_MESSAGE,
                     partitionLog.topicPartition() + ": the leader sent " + records.remaining() + " bytes for offset "
-                            + state.fetchOffset() + " that hold no whole batch");
+                            + state.fetchOffset() + " that contain no complete batch");
         }
         if (within) {
             state.onLeaderHighWatermark(start);
@@ -175,14 +175,16 @@ public final class FollowerWriter {
         long target = cutAt(state, answer);
         if (target < state.highWatermark()) {
             log.warn(
-                    "{} epoch {}: the leader does not have offsets {} to {}, which were committed: it was elected uncleanly",
+                    "{} epoch {}: the leader does not have committed offsets {} to {}, because of an unclean"
+                            + " leader election",
                     partitionLog.topicPartition(),
                     state.leaderEpoch(),
                     target,
                     state.highWatermark());
         }
         log.info(
-                "{} epoch {}: the leader's epoch {} ends at {}, this log is cut from {} to {}",
+                "{} epoch {}: epoch {} ends at offset {} on the leader; truncating the local log from offset"
+                        + " {} to {}",
                 partitionLog.topicPartition(),
                 state.leaderEpoch(),
                 answer.epoch(),
@@ -195,7 +197,8 @@ public final class FollowerWriter {
 
     private void restart(FollowerState state, LeaderAnswer.OutOfRange answer) throws IOException {
         log.info(
-                "{} epoch {}: the leader has offsets {} to {} and this log ends at {}",
+                "{} epoch {}: fetch offset out of range: the leader has offsets {} to {}, and the local log"
+                        + " end offset is {}",
                 partitionLog.topicPartition(),
                 state.leaderEpoch(),
                 answer.logStartOffset(),

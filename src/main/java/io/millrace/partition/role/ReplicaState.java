@@ -77,7 +77,7 @@ public final class ReplicaState {
     /** Returns the leader state. Valid only while this partition is not closed. */
     public LeaderState leader() {
         Invariants.check(
-                role instanceof ReplicaRole.Leading, "this node does not lead in epoch %d", role.leaderEpoch());
+                role instanceof ReplicaRole.Leading, "this broker is not the leader in epoch %d", role.leaderEpoch());
         return ((ReplicaRole.Leading) role).state();
     }
 
@@ -122,9 +122,8 @@ public final class ReplicaState {
         return term.mirrorOf()
                 .map(source -> new Refusal(
                         Refusal.Reason.POLICY_VIOLATION,
-                        topic + " is a mirror of the topic at " + source
-                                + " and gets its records from there; 'millrace mirror promote " + topic
-                                + "' makes it writable"));
+                        topic + " is a read-only mirror of the topic at " + source + "; run 'millrace mirror promote "
+                                + topic + "' to make it writable"));
     }
 
     /**

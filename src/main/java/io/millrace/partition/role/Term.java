@@ -57,7 +57,7 @@ public record Term(int nodeId, PartitionRegistration registration, Optional<Stri
                 .withoutLeader(partition.topic())
                 .or(() -> Optional.of(new Refusal(
                         Refusal.Reason.NOT_LEADER,
-                        partition + " is led by node " + leader() + " in epoch " + leaderEpoch()
-                                + ", not by this node")));
+                        "this broker is not the leader of " + partition + "; the leader is broker " + leader()
+                                + " in leader epoch " + leaderEpoch())));
     }
 }

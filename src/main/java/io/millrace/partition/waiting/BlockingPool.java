@@ -47,7 +47,8 @@ public final class BlockingPool {
     }
 
     private <T> Future<T> refused() {
-        return Future.failedFuture(new RejectedExecutionException(name + " takes no more work: the node is stopping"));
+        return Future.failedFuture(
+                new RejectedExecutionException(name + " is not accepting tasks, because the broker is shutting down"));
     }
 
     private <T> T runAndLeave(Callable<T> work) throws Exception {

@@ -23,7 +23,7 @@ public record AccessRule(ResourcePattern pattern, String principal, String host,
 
     @Override
     public String toString() {
-        return principal + (allows ? " may " : " may not ") + operation + " " + pattern
+        return principal + (allows ? " is allowed to " : " is not allowed to ") + operation + " " + pattern
                 + (host.equals(ANY_HOST) ? "" : " from " + host);
     }
 }

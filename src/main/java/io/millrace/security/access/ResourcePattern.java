@@ -46,6 +46,6 @@ public record ResourcePattern(ResourceKind kind, String name, boolean prefixed) 
     @Override
     public String toString() {
         String what = kind.name().toLowerCase(Locale.ROOT).replace('_', ' ');
-        return isEverything() ? "every " + what : what + (prefixed ? "s that begin with " : " ") + name;
+        return isEverything() ? "any " + what : what + (prefixed ? "s with prefix " : " ") + name;
     }
 }

@@ -31,8 +31,8 @@ public record RoleMember(String role, String member) {
                 || rule.operation() != Operation.ALL
                 || !rule.allows()
                 || !rule.host().equals(AccessRule.ANY_HOST)) {
-            return Optional.of("Somebody has a role or has not: "
-                    + rule.pattern().name() + " must be a whole name, allowed for ALL operations from every host.");
+            return Optional.of("Invalid role assignment: the ACL on "
+                    + rule.pattern().name() + " must use a LITERAL pattern and allow ALL operations from all hosts.");
         }
         return new RoleMember(rule.pattern().name().substring(Roles.TYPE.length()), rule.principal()).complaint();
     }
@@ -47,18 +47,20 @@ public record RoleMember(String role, String member) {
         if (role.isBlank()
                 || role.length() > MAX_LENGTH
                 || role.chars().anyMatch(character -> character == '*' || Character.isISOControl(character))) {
-            return Optional.of("The name of a role has 1 to " + MAX_LENGTH
-                    + " characters, and no star or character that cannot be seen.");
+            return Optional.of("A role name must be 1 to " + MAX_LENGTH
+                    + " characters long and must not contain '*' or control characters.");
         }
         if (member.equals(AccessRule.EVERYBODY)) {
-            return Optional.of("A role is for some. Make the rules for " + AccessRule.EVERYBODY + " instead.");
+            return Optional.of("A role cannot be assigned to all users. Create the ACLs for " + AccessRule.EVERYBODY
+                    + " instead.");
         }
         boolean isUser = member.startsWith("User:") && member.length() > "User:".length();
         boolean isGroup = member.startsWith(Identities.GROUP) && member.length() > Identities.GROUP.length();
         return (isUser || isGroup) && member.length() <= MAX_LENGTH
                 ? Optional.empty()
-                : Optional.of("'" + member + "' can have no role: it must be a user or a group, such as User:ann or"
-                        + " Group:ops, of at most " + MAX_LENGTH + " characters.");
+                : Optional.of("Cannot assign a role to '" + member
+                        + "': the member must be a user or a group, such as User:ann or Group:ops, and at most "
+                        + MAX_LENGTH + " characters long.");
     }
 
     /** Why nobody should get the role under these names, as a sentence; who has it already can lose it. */

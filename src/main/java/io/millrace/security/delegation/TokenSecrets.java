@@ -80,7 +80,7 @@ public final class TokenSecrets {
             mac.init(new SecretKeySpec(key.reveal().getBytes(UTF_8), ALGORITHM));
             return mac.doFinal(text.getBytes(UTF_8));
         } catch (GeneralSecurityException impossible) {
-            throw new IllegalStateException("this JDK has no " + ALGORITHM, impossible);
+            throw new IllegalStateException("this JDK does not support " + ALGORITHM, impossible);
         }
     }
 }

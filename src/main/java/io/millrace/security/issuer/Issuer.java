@@ -99,7 +99,7 @@ public final class Issuer {
     Future<Buffer> ask(HttpMethod method, URI address, Map<String, String> headers, Buffer body) {
         KeyFetches running = fetches;
         return running == null
-                ? Future.failedFuture("the node starts")
+                ? Future.failedFuture("the broker is still starting")
                 : running.client().ask(method, address, headers, body);
     }
 

@@ -65,7 +65,7 @@ final class IssuerClient {
         response.exceptionHandler(whole::tryFail)
                 .handler(part -> {
                     if (read.length() + part.length() > MAX_ANSWER_BYTES) {
-                        whole.tryFail("it answered with more than 1 MB");
+                        whole.tryFail("the response is larger than 1 MB");
                         response.request().reset();
                     } else {
                         read.appendBuffer(part);
@@ -75,7 +75,7 @@ final class IssuerClient {
         return whole.future()
                 .compose(body -> response.statusCode() == 200
                         ? Future.succeededFuture(body)
-                        : Future.failedFuture("it answered " + response.statusCode() + beginning(body)));
+                        : Future.failedFuture("the server returned HTTP " + response.statusCode() + beginning(body)));
     }
 
     /** Issuers say in their answer what they did not like. */

@@ -41,7 +41,7 @@ final class KeyFetches {
     private final Set<Promise<Void>> waiting = new HashSet<>();
 
     private volatile KeySet keys = KeySet.NONE;
-    private volatile String trouble = "its keys have not come yet";
+    private volatile String trouble = "the first fetch has not completed yet";
     private boolean underWay;
     private boolean stopped;
     private long timer = -1;
@@ -78,8 +78,11 @@ final class KeyFetches {
     Optional<String> trouble() {
         return trouble.isEmpty()
                 ? Optional.empty()
-                : Optional.of("The keys of the issuer at " + settings.keys() + " cannot be had: " + trouble + ". "
-                        + (keys.isEmpty() ? "Nobody can log in with a token." : "The last ones go on counting."));
+                : Optional.of(
+                        "Cannot fetch the identity provider's JWKS from " + settings.keys() + ": " + trouble + ". "
+                                + (keys.isEmpty()
+                                        ? "Token authentication is unavailable."
+                                        : "The previously fetched keys remain valid."));
     }
 
     private void schedule() {
@@ -107,7 +110,7 @@ final class KeyFetches {
     private void settle(KeySet told) {
         keys = told;
         if (!trouble.isEmpty()) {
-            log.info("The issuer at {} has told its keys", settings.keys());
+            log.info("Fetched the identity provider's JWKS from {}", settings.keys());
             trouble = "";
         }
         underWay = false;

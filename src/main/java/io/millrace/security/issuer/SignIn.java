@@ -115,7 +115,8 @@ public final class SignIn {
     private static Secret idToken(Buffer answer) {
         String token = answer.toJsonObject().getString("id_token");
         if (token == null) {
-            throw new IllegalStateException("the issuer gave no ID token: the scope has to contain openid");
+            throw new IllegalStateException(
+                    "the identity provider returned no ID token; the scope must include openid");
         }
         return Secret.of(token);
     }
@@ -140,7 +141,7 @@ public final class SignIn {
     }
 
     private static URI address(JsonObject document, String name) {
-        return IssuerSettings.address(name + " of the issuer", document.getString(name, ""));
+        return IssuerSettings.address(name + " of the identity provider", document.getString(name, ""));
     }
 
     private static String form(Map<String, String> fields) {

@@ -39,7 +39,7 @@ public record AuthorityFile(List<CertificateAuthority> authorities) {
     public Step next(Instant now) {
         if (authorities.size() == 1) {
             return new Step(
-                    "step 1 of 3: a new authority is trusted, and signs nothing yet",
+                    "step 1 of 3: a new CA is trusted, but does not sign certificates yet",
                     new AuthorityFile(List.of(authorities.get(0), newAuthority(now))));
         }
         List<CertificateAuthority> newestFirst = new ArrayList<>(authorities);
@@ -47,9 +47,9 @@ public record AuthorityFile(List<CertificateAuthority> authorities) {
                         authority.certificate().getNotBefore())
                 .reversed());
         return newestFirst.get(0).equals(authorities.get(0))
-                ? new Step("step 3 of 3: the old authority is gone", new AuthorityFile(newestFirst.subList(0, 1)))
+                ? new Step("step 3 of 3: the old CA is removed", new AuthorityFile(newestFirst.subList(0, 1)))
                 : new Step(
-                        "step 2 of 3: the new authority signs, the old one is still trusted",
+                        "step 2 of 3: the new CA signs certificates, and the old CA is still trusted",
                         new AuthorityFile(newestFirst));
     }
 

@@ -40,12 +40,12 @@ public record CertificateAuthority(Identity identity) {
         for (Identity identity : PemText.of(origin, pem).identities(Secret.NONE)) {
             if (identity.certificate().getBasicConstraints() < 0) {
                 throw new UnusableKeysException("The certificate of " + Identity.subject(identity.certificate())
-                        + " in " + origin + " is not that of an authority: it may not sign others.");
+                        + " in " + origin + " is not a CA certificate, so it cannot sign other certificates.");
             }
             authorities.add(new CertificateAuthority(identity));
         }
         if (authorities.isEmpty()) {
-            throw new UnusableKeysException(origin + " holds no private key of an authority.");
+            throw new UnusableKeysException(origin + " contains no CA private key.");
         }
         return authorities;
     }
@@ -79,7 +79,7 @@ public record CertificateAuthority(Identity identity) {
             generator.initialize(new ECGenParameterSpec("secp256r1"), new SecureRandom());
             return generator.generateKeyPair();
         } catch (GeneralSecurityException impossible) {
-            throw new IllegalStateException("this JDK has no elliptic curves", impossible);
+            throw new IllegalStateException("this JDK does not support elliptic curve keys", impossible);
         }
     }
 

@@ -108,7 +108,7 @@ final class CertificateForm {
         try {
             return MessageDigest.getInstance("SHA-1").digest(key.getEncoded());
         } catch (GeneralSecurityException impossible) {
-            throw new IllegalStateException("this JDK has no SHA-1", impossible);
+            throw new IllegalStateException("this JDK does not support SHA-1", impossible);
         }
     }
 
@@ -137,7 +137,7 @@ final class CertificateForm {
             return (X509Certificate)
                     CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(whole));
         } catch (GeneralSecurityException unusable) {
-            throw new IllegalStateException("a key that was read cannot sign", unusable);
+            throw new IllegalStateException("cannot sign with a loaded key", unusable);
         }
     }
 

@@ -44,7 +44,7 @@ final class DerReader {
         position++;
         int length = length();
         if (length < 0 || length > end - position) {
-            throw new MalformedDer("a value at byte " + position + " is longer than what holds it");
+            throw new MalformedDer("the value at byte " + position + " is longer than its enclosing value");
         }
         DerReader inside = new DerReader(bytes, position, position + length);
         position += length;
@@ -58,7 +58,7 @@ final class DerReader {
         }
         int count = first & 0x7f;
         if (count == 0 || count > 4) {
-            throw new MalformedDer("a length of " + count + " bytes at byte " + position);
+            throw new MalformedDer("invalid length field of " + count + " bytes at byte " + position);
         }
         int length = 0;
         for (int i = 0; i < count; i++) {
@@ -69,7 +69,7 @@ final class DerReader {
 
     private int next() {
         if (!hasMore()) {
-            throw new MalformedDer("the bytes end early");
+            throw new MalformedDer("unexpected end of data");
         }
         return bytes[position++] & 0xff;
     }

@@ -29,8 +29,8 @@ public record Identity(PrivateKey key, List<X509Certificate> chain) {
         }
         throw new UnusableKeysException(
                 certificates.isEmpty()
-                        ? origin + " holds a private key without its certificate."
-                        : "The private key in " + origin + " does not belong to the certificate of "
+                        ? origin + " contains a private key without its certificate."
+                        : "The private key in " + origin + " does not match the certificate of "
                                 + subject(certificates.get(0)) + ".");
     }
 
@@ -96,7 +96,7 @@ public record Identity(PrivateKey key, List<X509Certificate> chain) {
         try {
             return new PemBlock("CERTIFICATE", certificate.getEncoded()).text();
         } catch (GeneralSecurityException impossible) {
-            throw new IllegalStateException("a certificate that was read cannot be written", impossible);
+            throw new IllegalStateException("cannot encode a loaded certificate", impossible);
         }
     }
 

@@ -68,8 +68,9 @@ final class KeyFile {
                         && store.getKey(alias, keyPassword.reveal().toCharArray()) instanceof PrivateKey key) {
                     Certificate[] chain = store.getCertificateChain(alias);
                     if (chain == null) {
-                        throw new UnusableKeysException("The certificate of the private key in " + origin
-                                + " is missing, or behind a password: then set " + prefix + ".password.");
+                        throw new UnusableKeysException("The certificate for the private key in " + origin
+                                + " is missing or password-protected. If it is protected, set " + prefix
+                                + ".password.");
                     }
                     identities.add(new Identity(
                             key,
@@ -80,9 +81,8 @@ final class KeyFile {
             }
         } catch (GeneralSecurityException wrongPassword) {
             throw new UnusableKeysException(
-                    "The private key in " + origin
-                            + " cannot be decrypted: set ssl.key.password, if it is another than that"
-                            + " of the file.",
+                    "Cannot decrypt the private key in " + origin
+                            + ". Set ssl.key.password if the key password differs from the keystore password.",
                     wrongPassword);
         }
         return identities;
@@ -102,7 +102,7 @@ final class KeyFile {
                 }
             }
         } catch (GeneralSecurityException impossible) {
-            throw new IllegalStateException("a key store that was read does not know its entries", impossible);
+            throw new IllegalStateException("cannot list the entries of a loaded keystore", impossible);
         }
         return found;
     }
@@ -121,8 +121,8 @@ final class KeyFile {
             boolean wrongPassword = unreadable.getCause() instanceof GeneralSecurityException;
             throw new UnusableKeysException(
                     wrongPassword
-                            ? "Cannot open " + origin + ": the password in " + prefix + ".password does not fit."
-                            : "Cannot read " + origin + " as a key store: " + Quoted.ended(unreadable.getMessage()),
+                            ? "Cannot open " + origin + ": the password in " + prefix + ".password is incorrect."
+                            : "Cannot read " + origin + " as a keystore: " + Quoted.ended(unreadable.getMessage()),
                     unreadable);
         }
     }

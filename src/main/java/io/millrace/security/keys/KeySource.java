@@ -41,19 +41,19 @@ public record KeySource(
     public List<Identity> identities() throws UnusableKeysException {
         List<Identity> identities = location.isEmpty() ? pasted() : keyFile().identities(keyPassword.or(password));
         if (identities.isEmpty()) {
-            throw new UnusableKeysException(origin() + " holds no private key.");
+            throw new UnusableKeysException(origin() + " contains no private key.");
         }
         return identities;
     }
 
     private List<Identity> pasted() throws UnusableKeysException {
         if (isEmpty()) {
-            throw new UnusableKeysException("There is no key for TLS: set " + prefix + ".location, or " + prefix
+            throw new UnusableKeysException("No TLS key is configured. Set " + prefix + ".location, or both " + prefix
                     + ".key and " + prefix + ".certificate.chain.");
         }
         if (key.isEmpty() || certificates.isEmpty()) {
-            throw new UnusableKeysException(
-                    prefix + ".key and " + prefix + ".certificate.chain belong together, and one of them is not set.");
+            throw new UnusableKeysException(prefix + ".key and " + prefix
+                    + ".certificate.chain must be set together, but only one of them is set.");
         }
         List<X509Certificate> chain =
                 PemText.of(prefix + ".certificate.chain", certificates).certificates();
@@ -66,9 +66,9 @@ public record KeySource(
                 ? PemText.of(prefix + ".certificates", certificates).certificates()
                 : keyFile().certificates();
         if (found.isEmpty()) {
-            throw new UnusableKeysException(origin() + " holds no certificate to trust"
+            throw new UnusableKeysException(origin() + " contains no trusted certificates"
                     + (password.isEmpty() && !location.isEmpty()
-                            ? ", or hides them behind a password: then set " + prefix + ".password."
+                            ? ", or is password-protected. If it is protected, set " + prefix + ".password."
                             : "."));
         }
         return found;

@@ -50,7 +50,7 @@ public final class KeyStores {
             return factory;
         } catch (GeneralSecurityException unusable) {
             throw new UnusableKeysException(
-                    "The certificates cannot be trusted: " + Quoted.ended(unusable.getMessage()), unusable);
+                    "Cannot load the trusted certificates: " + Quoted.ended(unusable.getMessage()), unusable);
         }
     }
 
@@ -60,7 +60,7 @@ public final class KeyStores {
             store.load(null, null);
             return store;
         } catch (IOException impossible) {
-            throw new IllegalStateException("a store without a file cannot be made", impossible);
+            throw new IllegalStateException("cannot create an in-memory keystore", impossible);
         }
     }
 }

@@ -83,13 +83,13 @@ final class PasswordCipher {
     private byte[] derive(DerReader derivation, int keyBytes) throws GeneralSecurityException, UnusableKeysException {
         String function = derivation.objectId();
         if (!function.equals(PBKDF2)) {
-            throw unknown("key derivation " + function);
+            throw unknown("key derivation function " + function);
         }
         DerReader parameters = derivation.enter(Der.SEQUENCE);
         byte[] salt = parameters.read(Der.OCTET_STRING);
         int rounds = parameters.integer();
         if (rounds < 1 || rounds > MAX_ROUNDS) {
-            throw unknown("number of " + rounds + " rounds");
+            throw unknown("iteration count " + rounds);
         }
         if (parameters.nextIs(Der.INTEGER)) {
             parameters.integer();
@@ -97,7 +97,7 @@ final class PasswordCipher {
         String hash = parameters.hasMore() ? parameters.enter(Der.SEQUENCE).objectId() : "1.2.840.113549.2.7";
         String algorithm = HASHES.get(hash);
         if (algorithm == null) {
-            throw unknown("hash " + hash);
+            throw unknown("hash algorithm " + hash);
         }
         PBEKeySpec spec = new PBEKeySpec(password.reveal().toCharArray(), salt, rounds, keyBytes * 8);
         return SecretKeyFactory.getInstance(algorithm).generateSecret(spec).getEncoded();
@@ -137,7 +137,7 @@ final class PasswordCipher {
     }
 
     private UnusableKeysException unknown(String what) {
-        return new UnusableKeysException("The private key in " + origin + " is encrypted with the " + what
-                + ", which is not known here. Convert it with openssl pkcs8 -topk8.");
+        return new UnusableKeysException("The private key in " + origin + " is encrypted with the unsupported " + what
+                + ". Convert it with 'openssl pkcs8 -topk8'.");
     }
 }

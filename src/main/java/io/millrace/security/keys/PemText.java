@@ -48,14 +48,14 @@ public final class PemText {
             String end = "-----END " + begin.group(1) + "-----";
             int until = lines.indexOf(end, begin.end());
             if (until < 0) {
-                throw new UnusableKeysException(origin + " is cut off: '" + end + "' is missing.");
+                throw new UnusableKeysException(origin + " is truncated: '" + end + "' is missing.");
             }
             blocks.add(block(origin, begin.group(1), lines.substring(begin.end(), until)));
             from = until + end.length();
         }
         if (blocks.isEmpty()) {
             throw new UnusableKeysException(
-                    origin + " holds no PEM text: there is no line such as '-----BEGIN CERTIFICATE-----'.");
+                    origin + " is not in PEM format: it has no line such as '-----BEGIN CERTIFICATE-----'.");
         }
         return new PemText(origin, blocks);
     }
@@ -85,7 +85,7 @@ public final class PemText {
                     Base64.getDecoder().decode(body.substring(from).replaceAll("\\s", "")));
         } catch (IllegalArgumentException notBase64) {
             throw new UnusableKeysException(
-                    origin + " is damaged: the block " + label + " is not Base64 text.", notBase64);
+                    origin + " is corrupt: the " + label + " block is not valid Base64.", notBase64);
         }
     }
 
@@ -106,7 +106,7 @@ public final class PemText {
                     CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(encoded));
         } catch (CertificateException damaged) {
             throw new UnusableKeysException(
-                    origin + " holds a certificate that cannot be read: " + damaged.getMessage(), damaged);
+                    origin + " contains a certificate that cannot be parsed: " + damaged.getMessage(), damaged);
         }
     }
 

@@ -62,9 +62,9 @@ public final class PrincipalMapping {
             Matcher separator = SEPARATOR.matcher(rest);
             if (!rule.lookingAt()
                     || !separator.region(rule.end(), rest.length()).lookingAt()) {
-                throw new IllegalArgumentException("'" + rest.substring(from)
-                        + "' does not begin with a rule: it must be DEFAULT or RULE:pattern/replacement/, with L or U"
-                        + " behind it for the letter case.");
+                throw new IllegalArgumentException("Invalid rule at '" + rest.substring(from)
+                        + "': expected DEFAULT or RULE:pattern/replacement/, optionally followed by L or U for"
+                        + " lowercase or uppercase.");
             }
             if (rule.end() > from) {
                 rules.add(rule(rule));
@@ -87,7 +87,7 @@ public final class PrincipalMapping {
             return new Rule(Optional.of(pattern), replacement, parts.group(3));
         } catch (IllegalArgumentException | IndexOutOfBoundsException invalid) {
             throw new IllegalArgumentException(
-                    "The rule '" + parts.group() + "' cannot be used: " + invalid.getMessage(), invalid);
+                    "Invalid rule '" + parts.group() + "': " + invalid.getMessage(), invalid);
         }
     }
 

@@ -45,15 +45,15 @@ final class PrivateKeyForms {
                 block.label().startsWith("ENCRYPTED") || block.headers().containsKey("DEK-Info");
         if (encrypted && password.isEmpty()) {
             throw new UnusableKeysException("The private key in " + origin
-                    + " is encrypted, and there is no password for it: set ssl.key.password.");
+                    + " is encrypted, but no password is configured. Set ssl.key.password.");
         }
         try {
             return key(pkcs8(block));
         } catch (GeneralSecurityException | MalformedDer | ArithmeticException unreadable) {
             throw new UnusableKeysException(
                     encrypted
-                            ? "The private key in " + origin + " cannot be decrypted: the password does not fit."
-                            : "The private key in " + origin + " cannot be read: "
+                            ? "Cannot decrypt the private key in " + origin + ": the password is incorrect."
+                            : "Cannot parse the private key in " + origin + ": "
                                     + Quoted.ended(unreadable.getMessage()),
                     unreadable);
         }
@@ -69,8 +69,8 @@ final class PrivateKeyForms {
             case "RSA PRIVATE KEY" -> wrap(RSA, Der.nothing(), content);
             case "EC PRIVATE KEY" -> wrap(ELLIPTIC, curve(content), content);
             default ->
-                throw new UnusableKeysException(origin + " holds a key of the form '" + block.label()
-                        + "', which is not known here. Convert it with" + " openssl pkcs8 -topk8.");
+                throw new UnusableKeysException(origin + " contains a key in the unsupported format '" + block.label()
+                        + "'. Convert it with 'openssl pkcs8 -topk8'.");
         };
     }
 
@@ -92,7 +92,7 @@ final class PrivateKeyForms {
         String algorithm = fields.enter(Der.SEQUENCE).objectId();
         String name = ALGORITHMS.get(algorithm);
         if (name == null) {
-            throw new MalformedDer("its algorithm " + algorithm + " is not known here");
+            throw new MalformedDer("unsupported key algorithm " + algorithm);
         }
         return KeyFactory.getInstance(name).generatePrivate(new PKCS8EncodedKeySpec(pkcs8));
     }

@@ -31,16 +31,16 @@ public final class JaasUsers {
         Matcher module = MODULE.matcher(text.reveal());
         if (!module.matches()) {
             throw new IllegalArgumentException(
-                    "it must have the form: org.apache.kafka.common.security.plain.PlainLoginModule"
-                            + " required user_NAME=\"PASSWORD\";");
+                    "expected the form: org.apache.kafka.common.security.plain.PlainLoginModule required"
+                            + " user_NAME=\"PASSWORD\";");
         }
         String name = module.group(1);
         if (name.endsWith(".OAuthBearerLoginModule")) {
             return Map.of(); // Nobody's password: an issuer vouches for those who come with its tokens.
         }
         if (!name.endsWith(".PlainLoginModule") && !name.endsWith(".ScramLoginModule")) {
-            throw new IllegalArgumentException("the module " + name
-                    + " is not known here: only PlainLoginModule, ScramLoginModule and OAuthBearerLoginModule are");
+            throw new IllegalArgumentException("login module " + name
+                    + " is not supported; use PlainLoginModule, ScramLoginModule or OAuthBearerLoginModule");
         }
         return users(module.group(2));
     }
@@ -60,7 +60,7 @@ public final class JaasUsers {
         }
         if (!options.substring(from).isBlank()) {
             throw new IllegalArgumentException(
-                    "what stands behind its option number " + users.size() + " is not of the form name=\"value\"");
+                    "the text after option " + users.size() + " is not of the form name=\"value\"");
         }
         return users;
     }

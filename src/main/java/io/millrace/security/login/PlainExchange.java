@@ -14,18 +14,18 @@ public final class PlainExchange implements LoginExchange {
     public LoginStep answer(String message) {
         String[] parts = message.split("\0", -1);
         if (parts.length != 3) {
-            return new LoginStep.Refused("", "the message is not of the form of PLAIN");
+            return new LoginStep.Refused("", "invalid SASL/PLAIN message");
         }
         String user = parts[1];
         if (user.isEmpty() || parts[2].isEmpty()) {
-            return new LoginStep.Refused(user, "the name or the password is empty");
+            return new LoginStep.Refused(user, "the user name or password is empty");
         }
         if (!parts[0].isEmpty() && !parts[0].equals(user)) {
-            return new LoginStep.Refused(user, "it asks to be somebody else than it logs in as");
+            return new LoginStep.Refused(user, "the authorization ID differs from the user name");
         }
         return check.accepts(user, Secret.of(parts[2]))
                 ? new LoginStep.Done(user, "")
-                : new LoginStep.Refused(user, "the name or the password is wrong");
+                : new LoginStep.Refused(user, "invalid user name or password");
     }
 
     @Override

@@ -84,6 +84,6 @@ public final class ScramCredential {
 
     @Override
     public String toString() {
-        return mechanism.title() + " credential of " + rounds + " rounds";
+        return mechanism.title() + " credential with " + rounds + " iterations";
     }
 }

@@ -72,16 +72,16 @@ public final class ScramExchange implements LoginExchange {
     private LoginStep first(String message) {
         Matcher parts = FIRST.matcher(message);
         if (!parts.matches()) {
-            return new LoginStep.Refused("", "the first message is not of the form of " + mechanism.title());
+            return new LoginStep.Refused("", "invalid " + mechanism.title() + " client first message");
         }
         String user = plain(parts.group(4));
         if (parts.group(2) != null && !plain(parts.group(2)).equals(user)) {
-            return new LoginStep.Refused(user, "it asks to be somebody else than it logs in as");
+            return new LoginStep.Refused(user, "the authorization ID differs from the user name");
         }
         boolean byToken = List.of(parts.group(6).split(",", -1)).contains("tokenauth=true");
         if (byToken && !tokens.isOn()) {
             return new LoginStep.Refused(
-                    user, "it has a delegation token, and there are none here: delegation.token.secret.key is not set");
+                    user, "delegation token authentication is disabled: delegation.token.secret.key is not set");
         }
         Optional<TokenLogin> token = byToken ? tokens.find(user, mechanism) : Optional.empty();
         Optional<ScramCredential> known =
@@ -99,8 +99,8 @@ public final class ScramExchange implements LoginExchange {
                 token,
                 known.isPresent(),
                 byToken
-                        ? "the delegation token has ended, or its secret is wrong"
-                        : "the name or the password is wrong",
+                        ? "the delegation token is no longer valid, or its HMAC is incorrect"
+                        : "invalid user name or password",
                 credential,
                 parts.group(1),
                 nonce,
@@ -113,7 +113,7 @@ public final class ScramExchange implements LoginExchange {
         if (!parts.matches()
                 || !parts.group(2).equals(base64(before.header().getBytes(UTF_8)))
                 || !parts.group(3).endsWith(before.nonce())) {
-            return new LoginStep.Refused(before.user(), "the last message does not belong to the first");
+            return new LoginStep.Refused(before.user(), "the client final message does not match the first message");
         }
         byte[] signed = (before.messages() + "," + parts.group(1)).getBytes(UTF_8);
         byte[] storedKey = before.credential().storedKey();

@@ -54,7 +54,7 @@ public enum ScramMechanism {
         try {
             return MessageDigest.getInstance(hash).digest(bytes);
         } catch (GeneralSecurityException impossible) {
-            throw new IllegalStateException("this JDK has no " + hash, impossible);
+            throw new IllegalStateException("this JDK does not support " + hash, impossible);
         }
     }
 
@@ -64,7 +64,7 @@ public enum ScramMechanism {
             code.init(new SecretKeySpec(key, mac));
             return code.doFinal(bytes);
         } catch (GeneralSecurityException impossible) {
-            throw new IllegalStateException("this JDK has no " + mac, impossible);
+            throw new IllegalStateException("this JDK does not support " + mac, impossible);
         }
     }
 
@@ -76,7 +76,7 @@ public enum ScramMechanism {
                     .generateSecret(spec)
                     .getEncoded();
         } catch (GeneralSecurityException impossible) {
-            throw new IllegalStateException("this JDK has no PBKDF2 for " + mac, impossible);
+            throw new IllegalStateException("this JDK does not support PBKDF2 with " + mac, impossible);
         }
     }
 }

@@ -95,7 +95,7 @@ public record OwnSecrets(Path directory) {
 
     private static String settings(String bootstrap, Secret password, String trusted) {
         return """
-                # The login of user %s, for --command-config of every tool of Kafka and of millrace.
+                # Client configuration for user %s. Pass it to Kafka tools and to millrace with --command-config.
                 bootstrap.servers=%s
                 security.protocol=SASL_SSL
                 sasl.mechanism=SCRAM-SHA-512

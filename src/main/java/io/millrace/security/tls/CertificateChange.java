@@ -20,12 +20,13 @@ final class CertificateChange {
             throws UnusableKeysException {
         if (!settings.maySubjectChange() && !before.getSubjectX500Principal().equals(after.getSubjectX500Principal())) {
             throw new UnusableKeysException(
-                    "the certificate is for " + Identity.subject(after) + " and the one before was for "
-                            + Identity.subject(before) + "; set ssl.allow.dn.changes=true if that is meant");
+                    "the certificate subject " + Identity.subject(after) + " differs from the previous subject "
+                            + Identity.subject(before) + "; set ssl.allow.dn.changes=true to allow this");
         }
         if (!settings.mayNamesChange() && !names(after).containsAll(names(before))) {
-            throw new UnusableKeysException("the certificate lacks names or addresses of the one before ("
-                    + names(before) + "); set ssl.allow.san.changes=true if that is meant");
+            throw new UnusableKeysException(
+                    "the certificate lacks some subject alternative names of the previous certificate (" + names(before)
+                            + "); set ssl.allow.san.changes=true to allow this");
         }
     }
 
@@ -38,7 +39,8 @@ final class CertificateChange {
                             .map(name -> name.stream().map(String::valueOf).toList())
                             .collect(Collectors.toSet());
         } catch (CertificateParsingException damaged) {
-            throw new UnusableKeysException("the names in the certificate cannot be read", damaged);
+            throw new UnusableKeysException(
+                    "the subject alternative names of the certificate cannot be parsed", damaged);
         }
     }
 }

@@ -46,7 +46,7 @@ final class ClientJudge extends X509ExtendedTrustManager {
         } catch (CertificateException refused) {
             CertificateException plain = plain(refused, chain[0]);
             log.warn(
-                    "{}:{}: refused the certificate of {}: {}",
+                    "{}:{}: rejected the client certificate of {}: {}",
                     engine.getPeerHost(),
                     engine.getPeerPort(),
                     Identity.subject(chain[0]),
@@ -66,8 +66,7 @@ final class ClientJudge extends X509ExtendedTrustManager {
         }
         if (refused.toString().contains("unable to find valid certification path")) {
             String unknown = "it was signed by "
-                    + certificate.getIssuerX500Principal().getName()
-                    + ", which is not among the authorities of ssl.truststore";
+                    + certificate.getIssuerX500Principal().getName() + ", which is not a trusted CA in ssl.truststore";
             return new UnknownAuthorityException(unknown, refused);
         }
         return refused;

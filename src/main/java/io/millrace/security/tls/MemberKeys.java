@@ -45,12 +45,12 @@ public record MemberKeys(Identity own, List<X509Certificate> authorities) {
         Identity first = signers.get(0);
         if (first.certificate().getBasicConstraints() < 0) {
             throw new UnusableKeysException("The certificate of " + Identity.subject(first.certificate()) + " in "
-                    + file + " (" + KEY + ") is not that of an authority. Make one with 'millrace cluster ca'.");
+                    + file + " (" + KEY + ") is not a CA certificate. Create one with 'millrace cluster ca'.");
         }
         Duration left = Duration.between(now, first.certificate().getNotAfter().toInstant());
         if (left.isNegative()) {
-            throw new UnusableKeysException("The authority in " + file + " (" + KEY + ") expired on "
-                    + first.certificate().getNotAfter().toInstant() + ". Make a new one with 'millrace cluster ca'.");
+            throw new UnusableKeysException("The CA certificate in " + file + " (" + KEY + ") expired on "
+                    + first.certificate().getNotAfter().toInstant() + ". Create a new one with 'millrace cluster ca'.");
         }
         Identity own = new CertificateAuthority(first).issue("node-" + nodeId, List.of(), now, left);
         return new MemberKeys(own, source.authorities());
@@ -75,8 +75,8 @@ public record MemberKeys(Identity own, List<X509Certificate> authorities) {
                 Secret.NONE,
                 settings.secret("truststore.certificates").reveal());
         if (trust.isEmpty()) {
-            throw new UnusableKeysException("Nodes cannot know each other by " + keys
-                    + " alone: name the authorities that vouch for them with cluster.tls.truststore.location.");
+            throw new UnusableKeysException("Brokers cannot authenticate each other with only " + keys
+                    + ". Set cluster.tls.truststore.location to the CAs that sign the broker certificates.");
         }
         MemberKeys read = new MemberKeys(keys.identities().get(0), trust.authorities());
         read.checkOwn(keys, trust);
@@ -93,9 +93,9 @@ public record MemberKeys(Identity own, List<X509Certificate> authorities) {
             }
         } catch (CertificateException refused) {
             throw new UnusableKeysException(
-                    "Other nodes would refuse the certificate in " + keys + ": " + refused.getMessage()
-                            + ". It must be signed by an authority in " + trust
-                            + ", be valid, and be good for servers and for clients.",
+                    "Other brokers would reject the certificate in " + keys + ": " + refused.getMessage()
+                            + ". It must be signed by a CA in " + trust
+                            + ", be within its validity period, and allow both server and client authentication.",
                     refused);
         }
     }
@@ -122,7 +122,7 @@ public record MemberKeys(Identity own, List<X509Certificate> authorities) {
             context.init(keyManagers().getKeyManagers(), trustManagers().getTrustManagers(), null);
             return context;
         } catch (GeneralSecurityException unusable) {
-            throw new UnusableKeysException("TLS between nodes cannot be set up: " + unusable.getMessage(), unusable);
+            throw new UnusableKeysException("Cannot initialize inter-broker TLS: " + unusable.getMessage(), unusable);
         }
     }
 }

@@ -70,13 +70,15 @@ public final class RenewedKeys {
                 return Optional.empty();
             }
             current = read;
-            log.info("{}: new connections see a new certificate, or are judged by new authorities", port);
+            log.info("{}: reloaded the certificate or the trusted CAs for new connections", port);
             warnOfEnd();
             return Optional.of(read);
         } catch (UnusableKeysException unusable) {
             if (!stamp.equals(refused)) {
                 log.error(
-                        "{}: the keys changed and cannot be used, the old ones stay: {}", port, unusable.getMessage());
+                        "{}: failed to reload the changed TLS keys, keeping the previous ones: {}",
+                        port,
+                        unusable.getMessage());
             }
             refused = stamp;
             return Optional.empty();
@@ -89,7 +91,7 @@ public final class RenewedKeys {
             Duration left = Duration.between(Instant.ofEpochMilli(clock.nowMs()), end);
             if (left.isNegative()) {
                 log.error(
-                        "{}: the certificate of {} expired on {}: clients refuse it. Put a new one in its place.",
+                        "{}: the certificate of {} expired on {}, and clients will reject it. Replace the certificate.",
                         port,
                         Identity.subject(identity.certificate()),
                         end);

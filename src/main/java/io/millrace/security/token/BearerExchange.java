@@ -57,7 +57,7 @@ public final class BearerExchange implements LoginExchange {
         if (token.isEmpty()
                 || !(header.equals("n,,") || (header.startsWith("n,a=") && header.endsWith(",")))
                 || !message.endsWith(SEPARATOR + SEPARATOR)) {
-            return new Refused("", "the message is not of the form of OAUTHBEARER");
+            return new Refused("", "invalid SASL/OAUTHBEARER message");
         }
         TokenVerdict verdict = check.of(token.get(), keys.get());
         if (verdict instanceof TokenVerdict.UnknownKey unknown) {
@@ -69,7 +69,7 @@ public final class BearerExchange implements LoginExchange {
         TokenOwner owner = ((TokenVerdict.Accepted) verdict).owner();
         if (!header.equals("n,,")
                 && !plain(header.substring(4, header.length() - 1)).equals(owner.name())) {
-            return new Refused(owner.name(), "it asks to be somebody else than it logs in as");
+            return new Refused(owner.name(), "the authorization ID differs from the token's principal");
         }
         return new Done(owner.name(), owner.groups(), Math.max(1, owner.endMs() - clock.nowMs()), "");
     }

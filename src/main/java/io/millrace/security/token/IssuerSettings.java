@@ -60,9 +60,8 @@ public record IssuerSettings(
         } catch (URISyntaxException malformed) {
             // Falls through to what is said of every other text that is no such address.
         }
-        throw new IllegalArgumentException(
-                "Invalid value '" + text + "' for " + key
-                        + ": it must be an address that begins with https://, with http:// on this machine, or a file (file:///…).");
+        throw new IllegalArgumentException("Invalid value '" + text + "' for " + key
+                + ": it must be an https:// URL, an http:// URL on localhost, or a file URL (file:///…).");
     }
 
     private static KeySource trust(PortConfig port) {

@@ -31,12 +31,12 @@ public final class KeySet {
         try {
             all = new JsonWebKeySet(json).getJsonWebKeys();
         } catch (JoseException | RuntimeException noKeySet) {
-            throw new IllegalArgumentException("what it says is no set of keys (JWKS)", noKeySet);
+            throw new IllegalArgumentException("the content is not a JSON Web Key Set (JWKS)", noKeySet);
         }
         List<JsonWebKey> usable =
                 all.stream().filter(PublicJsonWebKey.class::isInstance).toList();
         if (usable.isEmpty()) {
-            throw new IllegalArgumentException("its set of keys has none to check signatures with");
+            throw new IllegalArgumentException("the JWKS contains no signature verification key");
         }
         return new KeySet(json, usable);
     }

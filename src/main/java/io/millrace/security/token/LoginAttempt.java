@@ -50,7 +50,7 @@ public record LoginAttempt(Secret seed) {
         try {
             return base64(MessageDigest.getInstance("SHA-256").digest(text.getBytes(UTF_8)));
         } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException("this JDK has no SHA-256", impossible);
+            throw new IllegalStateException("this JDK does not support SHA-256", impossible);
         }
     }
 

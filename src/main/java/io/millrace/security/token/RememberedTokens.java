@@ -51,7 +51,7 @@ public final class RememberedTokens {
                     .formatHex(MessageDigest.getInstance("SHA-256")
                             .digest(token.reveal().getBytes(UTF_8)));
         } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException("this JDK has no SHA-256", impossible);
+            throw new IllegalStateException("this JDK does not support SHA-256", impossible);
         }
     }
 }

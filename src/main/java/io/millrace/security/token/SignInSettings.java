@@ -39,16 +39,16 @@ public record SignInSettings(
         }
         if (issuer.isEmpty()) {
             throw new IllegalArgumentException(
-                    PREFIX + "client.id is set without sasl.oauthbearer.jwks.endpoint.url: set it to"
-                            + " where the issuer publishes its keys.");
+                    PREFIX + "client.id requires sasl.oauthbearer.jwks.endpoint.url. Set it to the identity provider's"
+                            + " JWKS URL.");
         }
         Optional<URI> authorization = address(port, "authorization.url");
         Optional<URI> token = address(port, "token.url");
         Optional<String> name = issuer.get().rules().issuer();
         if (name.isEmpty() && (authorization.isEmpty() || token.isEmpty())) {
             throw new IllegalArgumentException(
-                    "Nobody knows where people log in: set sasl.oauthbearer.expected.issuer, or " + PREFIX
-                            + "authorization.url and " + PREFIX + "token.url.");
+                    "The identity provider's login endpoints are unknown. Set sasl.oauthbearer.expected.issuer,"
+                            + " or both " + PREFIX + "authorization.url and " + PREFIX + "token.url.");
         }
         boolean isTold = authorization.isPresent() && token.isPresent();
         return Optional.of(new SignInSettings(

@@ -40,7 +40,7 @@ public final class TokenCheck {
     private static final AlgorithmConstraints PUBLIC_KEYS =
             new AlgorithmConstraints(ConstraintType.PERMIT, ALGORITHMS.toArray(String[]::new));
 
-    private static final Refused FORGED = stranger("its signature is not that of the issuer's key");
+    private static final Refused FORGED = stranger("the token signature does not match the identity provider's key");
     /** Some issuers write a time far away for "never"; clients count the rest in nanoseconds, which end after 292 years. */
     private static final long CENTURY_SECONDS = 100L * 365 * 24 * 3600;
 
@@ -55,22 +55,22 @@ public final class TokenCheck {
     /** Judges a token by the keys that the issuer has told. */
     public TokenVerdict of(Secret token, KeySet keys) {
         if (token.reveal().length() > MAX_CHARS) {
-            return stranger("it has more than 16 KB");
+            return stranger("the token is larger than 16 KB");
         }
         JsonWebSignature signed = new JsonWebSignature();
         try {
             signed.setCompactSerialization(token.reveal());
         } catch (JoseException noToken) {
-            return stranger("it is no signed token (JWT)");
+            return stranger("the token is not a signed JWT");
         }
         String algorithm = String.valueOf(signed.getAlgorithmHeaderValue());
         if (!ALGORITHMS.contains(algorithm)) {
-            return stranger("it is signed with the algorithm " + algorithm + ", which is not taken");
+            return stranger("the token is signed with the unsupported algorithm " + algorithm);
         }
         List<JsonWebKey> candidates = keys.of(signed);
         if (candidates.isEmpty()) {
             return new UnknownKey(
-                    stranger("the issuer has no key " + signed.getKeyIdHeaderValue() + " for " + algorithm));
+                    stranger("the JWKS has no key " + signed.getKeyIdHeaderValue() + " for " + algorithm));
         }
         try {
             return owner(consumer(candidates).processToClaims(token.reveal()));
@@ -79,7 +79,7 @@ public final class TokenCheck {
             // Some issuers give a new key the name of the one before, or none.
             return refused.equals(FORGED) ? new UnknownKey(refused) : refused;
         } catch (MalformedClaimException malformed) {
-            return stranger("its claims are malformed");
+            return stranger("the token's claims are malformed");
         }
     }
 
@@ -112,16 +112,17 @@ public final class TokenCheck {
     private TokenVerdict owner(JwtClaims claims) throws MalformedClaimException {
         Optional<String> name = Claims.text(claims, rules.nameClaim());
         if (name.isEmpty()) {
-            return stranger("it names nobody in its claim " + rules.nameClaim() + source(claims));
+            return stranger("the token has no user name in claim " + rules.nameClaim() + source(claims));
         }
         if (rules.nonce().isPresent() && !rules.nonce().equals(Claims.text(claims, "nonce"))) {
-            return new Refused(name.get(), "it is of another login (claim nonce)" + source(claims));
+            return new Refused(
+                    name.get(), "the token's nonce claim does not match this login attempt" + source(claims));
         }
         if (claims.getIssuedAt().getValue() < 0) {
-            return new Refused(name.get(), "it was issued before 1970" + source(claims));
+            return new Refused(name.get(), "the token was issued before 1970" + source(claims));
         }
         if (!Claims.areScopes(claims.getClaimValue(rules.scopeClaim()))) {
-            return new Refused(name.get(), "its scopes are not a list of different names" + source(claims));
+            return new Refused(name.get(), "the token's scopes are not a list of distinct names" + source(claims));
         }
         long lastSecond = clock.nowMs() / 1000 + CENTURY_SECONDS;
         long endSeconds = Math.min(claims.getExpirationTime().getValue(), lastSecond) + rules.clockSkewSeconds();
@@ -150,16 +151,19 @@ public final class TokenCheck {
         int code = invalid.getErrorDetails().get(0).getErrorCode();
         String reason = switch (code) {
             case ErrorCodes.EXPIRED ->
-                "it has ended: exp is " + claims.getClaimValue("exp") + ", and it is " + clock.nowMs() / 1000;
-            case ErrorCodes.EXPIRATION_MISSING -> "it has no end (claim exp)";
-            case ErrorCodes.ISSUED_AT_MISSING -> "it does not say when it was issued (claim iat)";
+                "the token has expired: exp is " + claims.getClaimValue("exp") + ", and the current time is "
+                        + clock.nowMs() / 1000;
+            case ErrorCodes.EXPIRATION_MISSING -> "the token has no expiration time (exp claim)";
+            case ErrorCodes.ISSUED_AT_MISSING -> "the token has no issue time (iat claim)";
             case ErrorCodes.NOT_YET_VALID ->
-                "it does not count yet: nbf is " + claims.getClaimValue("nbf") + ", and it is " + clock.nowMs() / 1000;
+                "the token is not yet valid: nbf is " + claims.getClaimValue("nbf") + ", and the current time is "
+                        + clock.nowMs() / 1000;
             case ErrorCodes.AUDIENCE_MISSING, ErrorCodes.AUDIENCE_INVALID ->
-                "it is for " + claims.getClaimValue("aud") + ", not for " + String.join(" or ", rules.audiences());
+                "the token's audience is " + claims.getClaimValue("aud") + ", expected "
+                        + String.join(" or ", rules.audiences());
             case ErrorCodes.ISSUER_MISSING, ErrorCodes.ISSUER_INVALID ->
-                "it is not of the issuer " + rules.issuer().orElse("");
-            default -> "its claims are malformed";
+                "the token was not issued by " + rules.issuer().orElse("");
+            default -> "the token's claims are malformed";
         };
         return new Refused(Claims.text(claims, rules.nameClaim()).orElse(""), reason + source(claims));
     }

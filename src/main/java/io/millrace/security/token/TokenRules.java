@@ -58,8 +58,8 @@ public record TokenRules(
                 .filter(name -> !name.isBlank())
                 .toList();
         Optional<String> issuer = port.text(PREFIX + "expected.issuer").filter(name -> !name.isBlank());
-        require(port, !audiences.isEmpty(), "audience", "whom tokens must be for (their claim aud)");
-        require(port, issuer.isPresent(), "issuer", "who must have issued them (their claim iss)");
+        require(port, !audiences.isEmpty(), "audience", "the required value of the aud claim");
+        require(port, issuer.isPresent(), "issuer", "the required value of the iss claim");
         return new TokenRules(
                 audiences,
                 issuer,
@@ -71,10 +71,9 @@ public record TokenRules(
 
     private static void require(PortConfig port, boolean isSet, String what, String meaning) {
         if (!isSet && !port.flag(PREFIX + "allow.unverified." + what)) {
-            throw new IllegalArgumentException(port.nameOf(PREFIX + "jwks.endpoint.url") + " is set without " + PREFIX
-                    + "expected." + what + ": set it to " + meaning
-                    + ". To take the tokens of everybody all the same, set "
-                    + PREFIX + "allow.unverified." + what + "=true.");
+            throw new IllegalArgumentException(port.nameOf(PREFIX + "jwks.endpoint.url") + " requires " + PREFIX
+                    + "expected." + what + ". Set it to " + meaning + ". To accept tokens with any value, set " + PREFIX
+                    + "allow.unverified." + what + "=true.");
         }
     }
 }

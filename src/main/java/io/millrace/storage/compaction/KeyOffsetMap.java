@@ -35,7 +35,7 @@ final class KeyOffsetMap {
     /** Creates a map of at most {@code maxBytes}, with a maximum load factor of 0.9. */
     KeyOffsetMap(long maxBytes) {
         long count = Math.min(maxBytes / SLOT_BYTES, Integer.MAX_VALUE / LONGS_PER_SLOT);
-        Invariants.check(count >= 2, "%d bytes hold no keys", maxBytes);
+        Invariants.check(count >= 2, "%d bytes are too few for the offset map", maxBytes);
         slotCount = (int) count;
         maxKeys = (int) (slotCount * MAX_LOAD);
         slots = new long[slotCount * LONGS_PER_SLOT];

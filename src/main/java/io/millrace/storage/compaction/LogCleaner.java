@@ -42,7 +42,7 @@ public final class LogCleaner {
         private static final long serialVersionUID = 1L;
 
         Stopped() {
-            super("the compaction was called off because the node is stopping");
+            super("compaction was aborted because the broker is shutting down");
         }
     }
 
@@ -66,8 +66,9 @@ public final class LogCleaner {
         learn(plan, map);
         long endOffset = map.latestOffset() + 1;
         if (endOffset <= plan.firstDirtyOffset()) {
-            throw new IOException("The keys of one batch of " + plan.log().topicPartition() + " do not fit " + mapBytes
-                    + " bytes; raise log.cleaner.dedupe.buffer.size.");
+            throw new IOException("The keys of a single batch in " + plan.log().topicPartition()
+                    + " do not fit in the dedupe buffer of " + mapBytes
+                    + " bytes. Increase log.cleaner.dedupe.buffer.size.");
         }
         return new Cleaned(copy(plan, map, endOffset), endOffset);
     }

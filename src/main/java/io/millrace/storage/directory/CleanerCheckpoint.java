@@ -38,7 +38,9 @@ public final class CleanerCheckpoint {
         try {
             return new CleanerCheckpoint(file, new HashMap<>(CheckpointFile.readOffsets(file)));
         } catch (CheckpointFile.Damaged damaged) {
-            LOG.warn("Compacting all logs from their start again: {}", damaged.getMessage());
+            LOG.warn(
+                    "Ignoring the corrupt cleaner checkpoint and compacting all logs from the beginning: {}",
+                    damaged.getMessage());
             return new CleanerCheckpoint(file, new HashMap<>());
         }
     }

@@ -38,16 +38,16 @@ final class DirectoryCheckpoints {
     /** Reads the files in {@code directory}. A corrupt file is treated as empty. */
     static DirectoryCheckpoints read(Path directory) throws IOException {
         return new DirectoryCheckpoints(
-                read(directory, CheckpointFile.RECOVERY_POINT, "every log is read whole"),
-                read(directory, CheckpointFile.LOG_START_OFFSET, "deleted records may be seen again"),
-                read(directory, CheckpointFile.HIGH_WATERMARK, "replicas tell what is committed"));
+                read(directory, CheckpointFile.RECOVERY_POINT, "all logs are scanned in full"),
+                read(directory, CheckpointFile.LOG_START_OFFSET, "deleted records may reappear"),
+                read(directory, CheckpointFile.HIGH_WATERMARK, "high watermarks are determined from the replicas"));
     }
 
     private static Map<TopicPartition, Long> read(Path directory, String name, String without) throws IOException {
         try {
             return CheckpointFile.readOffsets(directory.resolve(name));
         } catch (CheckpointFile.Damaged damaged) {
-            LOG.warn("Going on without a checkpoint, {}: {}", without, damaged.getMessage());
+            LOG.warn("Ignoring a corrupt checkpoint file, so {}: {}", without, damaged.getMessage());
             return Map.of();
         }
     }

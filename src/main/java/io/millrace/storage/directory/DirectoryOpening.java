@@ -33,13 +33,13 @@ record DirectoryOpening(List<Path> configured, List<LogDirectory> online, List<L
                 throw inUse;
             } catch (IOException unusable) {
                 String reason = FileReasons.of(unusable);
-                LOG.error("The log directory {} is offline: {}", path, reason);
+                LOG.error("Log directory {} is offline: {}", path, reason);
                 opening.offline.add(new LogManager.LogDirState(path, -1, -1, Optional.of(reason)));
             }
         }
         if (opening.online.isEmpty()) {
-            throw new StorageException("No log directory can be used: " + opening.reasons()
-                    + ". Check that each directory of log.dirs exists or can be created, and is writable.");
+            throw new StorageException("All log directories have failed: " + opening.reasons()
+                    + ". Check that each directory in log.dirs exists or can be created, and is writable.");
         }
         return opening;
     }

@@ -69,7 +69,7 @@ public final class FutureReplica {
         try {
             Files.createDirectory(directory);
         } catch (FileAlreadyExistsException leftover) {
-            throw new IOException(directory + " is in the way: remove it", leftover);
+            throw new IOException(directory + " already exists; remove it", leftover);
         }
         writeName(PARTITION_FILE);
     }
@@ -158,7 +158,7 @@ public final class FutureReplica {
     void complete() throws IOException {
         LogState state = log.parts().state();
         if (state.truncations() != truncations) {
-            throw new IOException(log.topicPartition() + " was cut while it moved: ask for the move again");
+            throw new IOException(log.topicPartition() + " was truncated during the move; request the move again");
         }
         state.segments().active().persistIndexes();
         state.forceTransactions();
@@ -169,7 +169,7 @@ public final class FutureReplica {
             Invariants.check(
                     copy.source() == segment
                             && copy.bytes() == segment.records().sizeBytes(),
-                    "segment %d is not copied whole",
+                    "segment %d was not copied completely",
                     segment.baseOffset());
             copyCompanions(segment, copy);
         }
@@ -225,7 +225,8 @@ public final class FutureReplica {
                 failIfCancelled();
                 long count = segment.records().transferTo(position, Math.min(CHUNK_BYTES, limit - position), out);
                 if (count <= 0) {
-                    throw new IOException(segment.records().path() + " ends at byte " + position + ", not at " + limit);
+                    throw new IOException(
+                            segment.records().path() + " ends at byte " + position + ", expected " + limit);
                 }
                 position += count;
                 copiedBytes.addAndGet(count);
@@ -236,7 +237,7 @@ public final class FutureReplica {
 
     private void failIfCancelled() throws IOException {
         if (cancelled) {
-            throw new IOException("the move of " + log.topicPartition() + " to " + target() + " was cancelled");
+            throw new IOException("the move of " + log.topicPartition() + " to " + target() + " was canceled");
         }
     }
 

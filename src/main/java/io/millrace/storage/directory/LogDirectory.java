@@ -109,7 +109,7 @@ public final class LogDirectory implements AutoCloseable {
 
     static StorageException inUse(Path path) {
         return new StorageException("Another process is using the log directory " + path.toAbsolutePath()
-                + ". Stop it, or give this node another directory with log.dirs.");
+                + ". Stop that process, or set log.dirs to a different directory.");
     }
 
     /** Returns whether another process holds the directory's lock. Does not create the directory. */

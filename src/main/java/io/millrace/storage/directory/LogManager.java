@@ -143,8 +143,8 @@ public final class LogManager implements AutoCloseable {
         } catch (IOException failed) {
             directories.close();
             throw new StorageException(
-                    "Cannot load the logs of " + config.logDirs() + ": " + FileReasons.of(failed)
-                            + ". Check the disk and the rights.",
+                    "Cannot load the logs in " + config.logDirs() + ": " + FileReasons.of(failed)
+                            + ". Check the disk and the file permissions.",
                     failed);
         }
     }
@@ -188,13 +188,14 @@ public final class LogManager implements AutoCloseable {
         if (unreadable.containsKey(topicPartition)) {
             throw new StorageException("The log of " + topicPartition + " in "
                     + unreadable.get(topicPartition).path()
-                    + " could not be opened at the start; the node's log says why. Repair it and restart the node.");
+                    + " could not be opened at startup. See the broker log for the cause, then repair the partition"
+                    + " and restart the broker.");
         }
         LogDirectory directory = takePlace();
         try {
             if (directory.remembers(topicPartition)) {
                 checkpoint(); // Otherwise, after a crash, the entries of a deleted log of this name would apply to the
-                              // new one.
+                // new one.
             }
             PartitionLog created = LogLoader.create(
                     environment, topicPartition, topicId, directory.path().resolve(topicPartition.toString()), config);
@@ -231,8 +232,9 @@ public final class LogManager implements AutoCloseable {
         if (log.topicId().equals(TopicId.ZERO)) {
             log.adopt(topicId);
         } else if (!log.topicId().equals(topicId)) {
-            throw new StorageException(log.directory() + " holds the log of topic id " + log.topicId()
-                    + ", another topic of the same name than " + topicId + ". Move the directory away.");
+            throw new StorageException(log.directory() + " contains the log of topic ID " + log.topicId()
+                    + ", but the topic with this name has ID " + topicId
+                    + ". Move the directory out of the log directory.");
         }
     }
 
@@ -361,7 +363,7 @@ public final class LogManager implements AutoCloseable {
             } catch (IOException failed) {
                 unclean.add(directoryOf(log));
                 LOG.warn(
-                        "{} was not stopped cleanly and is checked at the next start: {}",
+                        "{} was not closed cleanly and will be checked at the next startup: {}",
                         log.topicPartition(),
                         failed.toString());
             }

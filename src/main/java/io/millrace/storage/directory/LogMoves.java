@@ -61,7 +61,7 @@ public final class LogMoves {
             for (Path copy : directory.futures()) {
                 Optional<String> complete = nameIn(copy, FutureReplica.COMPLETE_FILE);
                 if (complete.isPresent() && !isPresent(complete.get(), online)) {
-                    LOG.info("{} finishes its move to {}", complete.get(), directory.path());
+                    LOG.info("{}: completing the move to {}", complete.get(), directory.path());
                     FileReplacement.move(copy, directory.path().resolve(complete.get()));
                 } else {
                     nameIn(copy, FutureReplica.PARTITION_FILE)
@@ -113,7 +113,7 @@ public final class LogMoves {
         Path copy = directory.path().resolve(LogDirectory.futureName(log.topicPartition(), uniqueId()));
         FutureReplica future = new FutureReplica(log, directory, copy);
         if (moves.putIfAbsent(log.topicPartition(), future) != null) {
-            throw new IOException(log.topicPartition() + " is moving already");
+            throw new IOException(log.topicPartition() + " is already being moved");
         }
         forgetOthers(future);
         return future;
@@ -182,7 +182,7 @@ public final class LogMoves {
         Files.deleteIfExists(next.resolve(FutureReplica.COMPLETE_FILE));
         Files.deleteIfExists(next.resolve(FutureReplica.PARTITION_FILE));
         environment.checkpoints().write();
-        LOG.info("{} moved from {} to {}", log.topicPartition(), home.getParent(), future.target());
+        LOG.info("{}: moved from {} to {}", log.topicPartition(), home.getParent(), future.target());
         return true;
     }
 

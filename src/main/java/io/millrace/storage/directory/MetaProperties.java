@@ -38,14 +38,14 @@ record MetaProperties(String clusterId, int nodeId, String directoryId) {
         }
         String directoryId = required(file, properties, "directory.id");
         if (TopicId.parse(directoryId).isEmpty()) {
-            throw new CheckpointFile.Damaged(file + " has the directory.id '" + directoryId + "', which is not an id");
+            throw new CheckpointFile.Damaged(file + " has an invalid directory.id '" + directoryId + "'");
         }
         String nodeId = required(file, properties, "node.id");
         try {
             return Optional.of(new MetaProperties(
                     required(file, properties, "cluster.id"), Integer.parseInt(nodeId), directoryId));
         } catch (NumberFormatException notNumber) {
-            throw new CheckpointFile.Damaged(file + " has the node.id '" + nodeId + "', which is not a number");
+            throw new CheckpointFile.Damaged(file + " has node.id '" + nodeId + "', which is not a number");
         }
     }
 

@@ -39,9 +39,9 @@ public final class NewDirectories {
     public void requireEmpty() throws IOException {
         for (Path path : paths) {
             if (Files.exists(path) && !Files.exists(path.resolve(UNFINISHED)) && !isEmpty(path)) {
-                throw new StorageException(
-                        path.toAbsolutePath()
-                                + " is not empty: a restore needs new directories. Move away what is there, or name others with log.dirs.");
+                throw new StorageException(path.toAbsolutePath()
+                        + " is not empty, but a restore requires empty directories. Move its contents elsewhere, or set"
+                        + " log.dirs to different directories.");
             }
         }
     }
@@ -54,9 +54,9 @@ public final class NewDirectories {
     public static void requireFinished(List<Path> paths) throws StorageException {
         for (Path path : paths) {
             if (Files.exists(path.resolve(UNFINISHED))) {
-                throw new StorageException(
-                        "A restore into " + path.toAbsolutePath()
-                                + " was not finished: run 'millrace restore' again with the same settings. To begin without it, empty the directory.");
+                throw new StorageException("A restore into " + path.toAbsolutePath()
+                        + " did not complete. Run 'millrace restore' again with the same settings, or empty the"
+                        + " directory to start without the restored data.");
             }
         }
     }

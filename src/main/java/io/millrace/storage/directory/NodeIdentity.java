@@ -47,8 +47,8 @@ final class NodeIdentity {
 
     static StorageException unclear(Path directory, CheckpointFile.Damaged damaged) {
         return new StorageException(
-                "Cannot tell whose data " + directory.toAbsolutePath() + " holds: " + damaged.getMessage() + ". Repair "
-                        + MetaProperties.FILE_NAME + " or take the directory out of log.dirs.",
+                "Cannot determine which broker " + directory.toAbsolutePath() + " belongs to: " + damaged.getMessage()
+                        + ". Repair " + MetaProperties.FILE_NAME + " or remove the directory from log.dirs.",
                 damaged);
     }
 
@@ -56,14 +56,14 @@ final class NodeIdentity {
     static String check(Path directory, MetaProperties found, Optional<String> known, int nodeId)
             throws StorageException {
         if (found.nodeId() != nodeId) {
-            throw new StorageException("The log directory " + directory.toAbsolutePath() + " belongs to node "
-                    + found.nodeId() + ", but this node has node.id=" + nodeId + ". Set node.id=" + found.nodeId()
-                    + ", or give this node another directory with log.dirs.");
+            throw new StorageException("Log directory " + directory.toAbsolutePath() + " belongs to broker "
+                    + found.nodeId() + ", but this broker has node.id=" + nodeId + ". Set node.id=" + found.nodeId()
+                    + ", or set log.dirs to a different directory.");
         }
         if (known.isPresent() && !known.get().equals(found.clusterId())) {
-            throw new StorageException("The log directory " + directory.toAbsolutePath()
-                    + " belongs to cluster " + found.clusterId() + ", but another one of log.dirs to cluster "
-                    + known.get() + ". Take one of them out of log.dirs.");
+            throw new StorageException("Log directory " + directory.toAbsolutePath() + " belongs to cluster "
+                    + found.clusterId() + ", but another directory in log.dirs belongs to cluster " + known.get()
+                    + ". Remove one of them from log.dirs.");
         }
         return found.clusterId();
     }

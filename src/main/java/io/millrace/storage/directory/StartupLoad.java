@@ -80,7 +80,7 @@ final class StartupLoad {
                 if (other != null) {
                     log.abandon();
                     LOG.error(
-                            "{} is in {} and in {}; using the first. Remove one of the two directories.",
+                            "{} exists in both {} and {}; using the first. Remove one of the two directories.",
                             partition,
                             other.directory(),
                             log.directory());
@@ -90,7 +90,7 @@ final class StartupLoad {
             } catch (IOException | RuntimeException failed) {
                 unreadable.put(partition, directory);
                 LOG.error(
-                        "{} cannot be opened and stays offline, the others go on: {}",
+                        "{} cannot be opened and remains offline; other partitions are not affected: {}",
                         partition,
                         failed.toString(),
                         failed);
@@ -103,7 +103,7 @@ final class StartupLoad {
             try {
                 task.get();
             } catch (ExecutionException failed) {
-                throw new IOException("Loading the logs failed", failed.getCause());
+                throw new IOException("Failed to load the logs", failed.getCause());
             } catch (InterruptedException interrupted) {
                 throw new IOException("Interrupted while loading the logs", interrupted);
             }

@@ -49,18 +49,18 @@ public final class CheckpointFile {
         } catch (NoSuchFileException missing) {
             return List.of();
         } catch (CharacterCodingException notText) {
-            throw new Damaged(file + " is not text");
+            throw new Damaged(file + " is not a text file");
         }
         // Require complete lines: a truncated last line must not parse as a smaller number.
         if (!text.endsWith("\n")) {
-            throw new Damaged(file + " ends inside a line");
+            throw new Damaged(file + " is truncated in the middle of a line");
         }
         List<String> lines = text.lines().toList();
         if (!lines.get(0).equals(VERSION)) {
-            throw new Damaged(file + " has the version '" + lines.get(0) + "' instead of " + VERSION);
+            throw new Damaged(file + " has version '" + lines.get(0) + "', expected " + VERSION);
         }
         if (lines.size() < 2 || !lines.get(1).equals(Integer.toString(lines.size() - 2))) {
-            throw new Damaged(file + " does not have as many lines as its second line says");
+            throw new Damaged(file + " does not have the number of entries that its second line declares");
         }
         return lines.subList(2, lines.size());
     }

@@ -57,7 +57,7 @@ public final class DeletionQueue {
                 removeTree(entry.path());
             } catch (IOException failed) {
                 LOG.warn(
-                        "Cannot remove {}: {}. The next start tries again; check the rights.",
+                        "Cannot delete {}: {}. The deletion is retried at the next startup. Check the file permissions.",
                         entry.path(),
                         failed.toString());
             }

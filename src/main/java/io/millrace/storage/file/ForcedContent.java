@@ -24,7 +24,7 @@ public final class ForcedContent {
     public void force(FileOpener opener, Path file) throws IOException {
         IOException before = lost;
         if (before != null) {
-            throw new IOException(file + " was not taken by the disk and could not be written again yet", before);
+            throw new IOException(file + " failed to fsync and has not been rewritten yet", before);
         }
         try (FileChannel channel = opener.open(file, StandardOpenOption.READ)) {
             channel.force(true);

@@ -29,12 +29,12 @@ public final class PartitionMetadataFile {
         } catch (NoSuchFileException missing) {
             return Optional.empty();
         } catch (CharacterCodingException notText) {
-            throw new CheckpointFile.Damaged(file + " is not text");
+            throw new CheckpointFile.Damaged(file + " is not a text file");
         }
         Matcher matcher = FORM.matcher(text);
         Optional<TopicId> id = matcher.matches() ? TopicId.parse(matcher.group(1)) : Optional.empty();
         if (id.isEmpty()) {
-            throw new CheckpointFile.Damaged(file + " does not hold a version 0 and a topic id");
+            throw new CheckpointFile.Damaged(file + " does not contain version 0 and a topic ID");
         }
         return id;
     }

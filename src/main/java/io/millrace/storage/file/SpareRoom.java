@@ -50,7 +50,7 @@ public final class SpareRoom {
             if (!giveSpare(logDirectory)) {
                 throw full;
             }
-            LOG.info("{} is short of room: going on with what is kept for that", logDirectory);
+            LOG.info("Log directory {} is full. Deleted a reserve file and retrying the write", logDirectory);
             writing.run();
         }
     }
@@ -62,7 +62,7 @@ public final class SpareRoom {
     public static void giveToStart(Path logDirectory) throws IOException {
         if (logDirectory.toFile().getUsableSpace() < SPARE_FILES * (long) SPARE_BYTES) {
             while (giveSpare(logDirectory)) {
-                LOG.info("{} is full: the start has what is kept for that", logDirectory);
+                LOG.info("Log directory {} is full. Deleted a reserve file to free space for startup", logDirectory);
             }
         }
     }
@@ -97,7 +97,7 @@ public final class SpareRoom {
                         StandardOpenOption.TRUNCATE_EXISTING,
                         StandardOpenOption.WRITE);
             } catch (IOException full) {
-                LOG.debug("{} has {} spare files", logDirectory, number, full);
+                LOG.debug("Log directory {} has only {} reserve files", logDirectory, number, full);
                 Files.deleteIfExists(file);
                 return;
             }

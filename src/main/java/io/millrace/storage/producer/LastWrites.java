@@ -47,7 +47,7 @@ public final class LastWrites {
         try {
             last = find(batch.producerId());
         } catch (IOException failed) {
-            LOG.debug("A spill file was merged or is unreadable; the next compaction decides about this batch", failed);
+            LOG.debug("A spill file was merged or is unreadable; deferring this batch to the next compaction", failed);
             return true;
         }
         return last.lastOffset() >= 0

@@ -36,7 +36,7 @@ final class ProducerChecks {
         if (verdict == ProducerVerdict.ACCEPTED && begins && origin == AppendOrigin.CLIENT) {
             return refused(
                     Refusal.Reason.INVALID_TXN_STATE,
-                    "producer %d (epoch %d) has no transaction to which %s belongs",
+                    "producer %d (epoch %d) has no ongoing transaction that includes %s",
                     batch.producerId(),
                     batch.producerEpoch(),
                     partition);
@@ -64,7 +64,7 @@ final class ProducerChecks {
         if (!batch.isTransactional()) {
             return refused(
                     Refusal.Reason.INVALID_TXN_STATE,
-                    "producer %d wrote outside a transaction to %s, where its transaction is open",
+                    "producer %d sent a non-transactional batch to %s, where it has an ongoing transaction",
                     state.producerId(),
                     partition);
         }
@@ -73,7 +73,7 @@ final class ProducerChecks {
                 ? ProducerVerdict.ACCEPTED
                 : refused(
                         Refusal.Reason.INVALID_TXN_STATE,
-                        "producer %d sent epoch %d to %s, where its transaction of epoch %d is still open",
+                        "producer %d sent epoch %d to %s, where its transaction with epoch %d is still ongoing",
                         state.producerId(),
                         batch.producerEpoch(),
                         partition,
@@ -99,7 +99,8 @@ final class ProducerChecks {
         if (marker.isPresent() && marker.get().coordinatorEpoch() < state.coordinatorEpoch()) {
             return refused(
                     Refusal.Reason.TRANSACTION_COORDINATOR_FENCED,
-                    "a marker of producer %d for %s came from coordinator epoch %d, after one of epoch %d",
+                    "a transaction marker of producer %d for %s has coordinator epoch %d, which is older than the"
+                            + " current coordinator epoch %d",
                     state.producerId(),
                     partition,
                     marker.get().coordinatorEpoch(),
@@ -114,7 +115,8 @@ final class ProducerChecks {
     private ProducerVerdict outOfOrder(ProducerState state, RecordBatch batch) {
         return refused(
                 Refusal.Reason.OUT_OF_ORDER_SEQUENCE,
-                "producer %d (epoch %d) sent sequence %d to %s, which has sequence %d of epoch %d as its last",
+                "producer %d (epoch %d) sent out-of-order sequence number %d to %s, where the last sequence"
+                        + " number is %d in epoch %d",
                 state.producerId(),
                 batch.producerEpoch(),
                 batch.baseSequence(),
@@ -126,7 +128,7 @@ final class ProducerChecks {
     private ProducerVerdict fenced(ProducerState state, RecordBatch batch) {
         return refused(
                 Refusal.Reason.INVALID_PRODUCER_EPOCH,
-                "producer %d sent epoch %d to %s, which has seen its epoch %d",
+                "producer %d sent epoch %d to %s, where its current epoch is %d",
                 state.producerId(),
                 batch.producerEpoch(),
                 partition,

@@ -274,7 +274,7 @@ public final class ProducerStateManager {
             } catch (ProducerSnapshot.Corrupt damaged) {
                 forgetProducers();
                 log.info(
-                        "{}: taking producers from an older snapshot and the records, which loses nothing: {}",
+                        "{}: rebuilding the producer state from an older snapshot and the log, with no data loss: {}",
                         partition,
                         damaged.getMessage());
                 snapshots.delete(offset);

@@ -35,10 +35,11 @@ final class SnapshotReader implements ProducerCursor {
             int count = header.getInt(ProducerSnapshot.COUNT_AT);
             if (version != ProducerSnapshot.VERSION) {
                 throw new ProducerSnapshot.Corrupt(
-                        file + " has the version " + version + " instead of " + ProducerSnapshot.VERSION);
+                        file + " has version " + version + ", expected " + ProducerSnapshot.VERSION);
             }
             if ((long) count * ENTRY_BYTES != unreadBytes) {
-                throw new ProducerSnapshot.Corrupt(file + " does not hold the " + count + " entries it counts");
+                throw new ProducerSnapshot.Corrupt(
+                        file + " does not contain the " + count + " entries that it declares");
             }
             crc.update(header);
             block = ByteBuffer.allocate((int) Math.min(unreadBytes, ProducerSnapshot.BLOCK_BYTES));

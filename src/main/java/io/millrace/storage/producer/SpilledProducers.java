@@ -124,7 +124,8 @@ final class SpilledProducers {
             try {
                 Files.deleteIfExists(file.path());
             } catch (IOException failed) {
-                LOG.warn("Cannot delete {}; the next start deletes it: {}", file.path(), failed.toString());
+                LOG.warn(
+                        "Cannot delete {}; it will be deleted at the next startup: {}", file.path(), failed.toString());
             }
         }
     }

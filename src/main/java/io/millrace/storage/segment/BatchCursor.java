@@ -58,7 +58,7 @@ public final class BatchCursor {
         position = nextPosition;
         int left = endExclusive - position;
         if (left < RecordBatch.HEADER_BYTES) {
-            return damaged("only " + left + " bytes are left, less than a batch header");
+            return damaged("only " + left + " bytes remain, which is less than a batch header");
         }
         batch.wrap(window, load(position, RecordBatch.HEADER_BYTES));
         if (batch.magic() != MAGIC) {
@@ -66,7 +66,8 @@ public final class BatchCursor {
         }
         sizeBytes = batch.sizeBytes();
         if (sizeBytes < RecordBatch.HEADER_BYTES || sizeBytes > left) {
-            return damaged("the batch claims " + (sizeBytes & 0xFFFFFFFFL) + " bytes where " + left + " are left");
+            return damaged("the batch declares a size of " + (sizeBytes & 0xFFFFFFFFL) + " bytes, but " + left
+                    + " bytes remain");
         }
         nextPosition = position + sizeBytes;
         return true;
@@ -166,8 +167,8 @@ public final class BatchCursor {
             window.flip();
             if (window.limit() < count) {
                 throw new IOException(file.path() + " ends at byte " + (windowAt + window.limit())
-                        + " although the log counts bytes up to " + endExclusive
-                        + "; was the file cut by another program?");
+                        + ", but the log expects data up to byte " + endExclusive
+                        + "; another process may have truncated the file");
             }
             index = 0;
         }

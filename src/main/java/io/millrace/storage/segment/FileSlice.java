@@ -98,7 +98,8 @@ public final class FileSlice implements RecordSlice {
 
     private EOFException lost(int sliceOffset) {
         return new EOFException(file.path() + " ends before byte " + (position + sliceOffset)
-                + ", which the log counted as written; was it truncated or cut by another program?");
+                + ", which the log had already written; the log was truncated, or another process truncated the"
+                + " file");
     }
 
     @Override

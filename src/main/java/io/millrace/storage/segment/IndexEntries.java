@@ -211,7 +211,8 @@ final class IndexEntries {
             return EMPTY; // It is being deleted or renamed.
         }
         contents.damage()
-                .ifPresent(damage -> log.warn("Not using {}, reads scan the segment instead: it {}", file, damage));
+                .ifPresent(damage ->
+                        log.warn("Ignoring index {} and scanning the segment instead: the index {}", file, damage));
         View loaded = endingWith(contents.count(), contents.last());
         return Objects.requireNonNullElse(view.compareAndExchange(null, loaded), loaded);
     }

@@ -101,7 +101,7 @@ public final class LeftoverFiles {
         }
         for (Path swap : swaps) {
             Path target = directory.resolve(withoutSuffix(name(swap), LogFiles.SWAP));
-            LOG.info("{}: finishing the swap of {}", directory.getFileName(), target.getFileName());
+            LOG.info("{}: completing the interrupted swap of {}", directory.getFileName(), target.getFileName());
             Files.move(swap, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         }
     }
@@ -130,7 +130,10 @@ public final class LeftoverFiles {
             if (base.isPresent()
                     && isSegmentFile(name(file))
                     && !Files.exists(LogFiles.of(directory, base.getAsLong(), LogFiles.RECORDS))) {
-                LOG.warn("{}: removing {}, which has no records file", directory.getFileName(), file.getFileName());
+                LOG.warn(
+                        "{}: deleting orphaned file {}, which has no log segment",
+                        directory.getFileName(),
+                        file.getFileName());
                 remove(file);
                 first = Math.min(first, base.getAsLong());
             }

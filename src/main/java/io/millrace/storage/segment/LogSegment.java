@@ -202,8 +202,8 @@ public final class LogSegment {
         String damage = cursor.damage();
         if (damage != null) {
             throw new DamagedBatchException(
-                    "No record batch at byte " + cursor.position() + " of " + records.path() + ": " + damage
-                            + ". The file was changed or the disk lost it; restore the replica or delete the partition.");
+                    "No valid record batch at byte " + cursor.position() + " of " + records.path() + ": " + damage
+                            + ". The file was modified or corrupted on disk. Restore the replica or delete the partition.");
         }
     }
 

@@ -66,7 +66,7 @@ final class OffsetIndex {
         long relativeOffset = offset - baseOffset;
         Invariants.check(
                 relativeOffset >= 0 && relativeOffset <= Integer.MAX_VALUE,
-                "offset %d does not fit a segment that begins at %d",
+                "offset %d is out of range for a segment with base offset %d",
                 offset,
                 baseOffset);
         Invariants.check(

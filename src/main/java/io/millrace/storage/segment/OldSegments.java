@@ -119,14 +119,14 @@ public final class OldSegments {
         }
         if (Files.size(aside) > Integer.MAX_VALUE) {
             throw new IOException(
-                    file + " would have more than 2 GB in the present record format; consume it with the Kafka"
-                            + " that it comes from");
+                    file + " would exceed 2 GB after conversion to the current record format; consume it with the Kafka"
+                            + " version that wrote it");
         }
         Files.setLastModifiedTime(
                 aside, Files.getLastModifiedTime(file)); // Records without timestamps expire by the modification time.
         replace(file, aside);
         LOG.info(
-                "{}: {} had {} entries in record formats of before Kafka 0.11 and is written anew",
+                "{}: converted {}, which had {} entries in record formats from before Kafka 0.11",
                 topicPartition,
                 file.getFileName(),
                 entries);
@@ -187,7 +187,7 @@ public final class OldSegments {
             return true;
         } catch (CorruptRecordException damaged) {
             LOG.warn(
-                    "{}: the entry at byte {} of {} is damaged, and stays as it is with all behind it: {}",
+                    "{}: the entry at byte {} of {} is corrupt; it and all later entries are left unconverted: {}",
                     topicPartition,
                     position,
                     file.getFileName(),

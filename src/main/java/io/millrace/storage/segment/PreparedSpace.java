@@ -104,7 +104,7 @@ final class PreparedSpace {
         try (FileChannel direct = opener.open(file, StandardOpenOption.WRITE, ExtendedOpenOption.DIRECT)) {
             while (extend(direct, target)) {}
         } catch (UnsupportedOperationException without) {
-            throw new IOException("cannot write past the page cache", without);
+            throw new IOException("direct I/O is not supported", without);
         }
     }
 

@@ -112,7 +112,7 @@ public final class SegmentIndexes {
         try {
             Optional<String> damage = damage();
             if (damage.isPresent()) {
-                LOG.warn("Rebuilding the indexes of {}: {}", records.path(), damage.get());
+                LOG.warn("Rebuilding the indexes of {}: an index {}", records.path(), damage.get());
                 rebuild(records);
             }
             sound = true;
@@ -155,7 +155,7 @@ public final class SegmentIndexes {
             } catch (IOException stillOnHeap) {
                 // segment.index.bytes bounds the buffered entries, and the log's next flush reports a persistent
                 // failure.
-                LOG.debug("Could not write {} now", offsets.file(), stillOnHeap);
+                LOG.debug("Failed to write {}, will retry", offsets.file(), stillOnHeap);
             }
         }
     }

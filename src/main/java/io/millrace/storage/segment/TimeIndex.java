@@ -79,7 +79,7 @@ public final class TimeIndex {
         long relativeOffset = offset - baseOffset;
         Invariants.check(
                 offset >= lastEntry().offset() && relativeOffset <= Integer.MAX_VALUE,
-                "offset %d is below the last entry, or does not fit a segment that begins at %d",
+                "offset %d is below the last entry, or out of range for a segment with base offset %d",
                 offset,
                 baseOffset);
         entries.append(timestampMs, (int) relativeOffset);

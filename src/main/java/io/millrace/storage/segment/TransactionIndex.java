@@ -151,11 +151,11 @@ public final class TransactionIndex {
                     || entry.firstOffset() < 0
                     || entry.firstOffset() > entry.lastOffset()
                     || entry.lastOffset() <= previous) {
-                return Optional.of("has a senseless entry " + index);
+                return Optional.of("has invalid entry " + index);
             }
             previous = entry.lastOffset();
         }
-        return bytes.hasRemaining() ? Optional.of("ends inside an entry") : Optional.empty();
+        return bytes.hasRemaining() ? Optional.of("is truncated in the middle of an entry") : Optional.empty();
     }
 
     private Entries entries() throws IOException {

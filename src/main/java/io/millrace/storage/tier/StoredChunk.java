@@ -166,7 +166,7 @@ public final class StoredChunk {
             }
             return Optional.empty();
         } catch (CorruptRecordException corrupt) {
-            throw new IOException("the batch with offset " + batch.baseOffset() + " cannot be unpacked", corrupt);
+            throw new IOException("the batch at offset " + batch.baseOffset() + " cannot be decompressed", corrupt);
         }
     }
 

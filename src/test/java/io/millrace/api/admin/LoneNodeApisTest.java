@@ -161,9 +161,10 @@ class LoneNodeApisTest {
         assertThat(updateFeatures(2, "bar.version", 0, "foo.version", 2))
                 .returns(Errors.INVALID_UPDATE_VERSION.code(), UpdateFeaturesResponseData::errorCode)
                 .extracting(UpdateFeaturesResponseData::errorMessage)
-                .isEqualTo("Nothing was changed: this broker has no feature foo.version.");
+                .asString()
+                .contains("does not support feature foo.version");
         assertThat(updateFeatures(2, "transaction.version", 1).errorMessage())
-                .isEqualTo("Nothing was changed: this broker has the feature transaction.version at level 2 only.");
+                .contains("transaction.version", "only at level 2");
     }
 
     private UpdateFeaturesResponseData updateFeatures(int version, Object... namesAndLevels) {

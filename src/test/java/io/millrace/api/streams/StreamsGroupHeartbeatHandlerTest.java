@@ -93,7 +93,7 @@ class StreamsGroupHeartbeatHandlerTest {
         assertThat(answer.status().get(0).statusCode()).isEqualTo((byte) 3);
         assertThat(answer.status().get(0).statusDetail())
                 .startsWith(
-                        "Internal topics are missing: shop-counts; Unauthorized to CREATE on topics shop-counts. Let User:ANONYMOUS");
+                        "Internal topics are missing: shop-counts; Unauthorized to CREATE on topics shop-counts. Grant User:ANONYMOUS");
         assertThat(answer.heartbeatIntervalMs()).isEqualTo(5_000);
     }
 

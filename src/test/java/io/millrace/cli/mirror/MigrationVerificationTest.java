@@ -75,7 +75,7 @@ class MigrationVerificationTest {
                             "refunds exists at the source and not here",
                             "orders has 1 partitions here and 2 at the source",
                             "orders-0 ends at offset 10 here and at 11 at the source",
-                            "retention.ms is 604800000 here and 86400000 at the source",
+                            "retention.ms is 604800000 in this cluster and 86400000 in the source cluster",
                             "Group billing has committed offset 3 in orders-0 here and offset 7 at the source",
                             "revoked at the source still exists here");
             assertThat(both.west.http().get("/metrics").body())

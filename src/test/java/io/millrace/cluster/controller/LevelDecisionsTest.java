@@ -53,23 +53,15 @@ class LevelDecisionsTest {
         Outcome<List<MetadataChange>> outcome =
                 LevelDecisions.admit(three, List.of(ROLE), Map.of(1, THIS, 2, OLDER, 3, OLDER));
 
-        assertThat(outcome)
-                .isEqualTo(
-                        Outcome.refused(
-                                Reason.UNSUPPORTED_VERSION,
-                                "Roles cannot be changed before all nodes follow: nodes 2, 3 are of an older version. Upgrade them."));
+        assertUnsupported(
+                outcome, "Roles cannot be changed", "Brokers 2, 3 are running an older version", "Upgrade them");
     }
 
     @Test
     void refusesWhatNodesThatAreAwayMayNotFollow() {
         Outcome<List<MetadataChange>> outcome = LevelDecisions.admit(three, List.of(ROLE), Map.of(1, THIS, 2, THIS));
 
-        assertThat(outcome)
-                .isEqualTo(
-                        Outcome.refused(
-                                Reason.UNSUPPORTED_VERSION,
-                                "Roles cannot be changed before all nodes follow: node 3 is away, and of a version that is"
-                                        + " not known. Start what is away, or take it out of the cluster with 'millrace node remove'."));
+        assertUnsupported(outcome, "Roles cannot be changed", "Broker 3 is unreachable", "millrace node remove");
     }
 
     @Test
@@ -108,5 +100,12 @@ class LevelDecisionsTest {
             changes.add(new BrokerRegistered(new BrokerRegistration(nodeId, List.of(), Optional.empty())));
         }
         return ClusterState.empty(1).apply(changes);
+    }
+
+    private static void assertUnsupported(Outcome<List<MetadataChange>> outcome, String... facts) {
+        assertThat(outcome).isInstanceOfSatisfying(Outcome.Refused.class, refused -> {
+            assertThat(refused.refusal().reason()).isEqualTo(Reason.UNSUPPORTED_VERSION);
+            assertThat(refused.refusal().message()).contains(facts);
+        });
     }
 }

@@ -88,7 +88,7 @@ class MirrorDecisionsTest {
         Outcome<MirrorLink> outcome = decisions.link(state, link(), random).reply();
 
         assertThat(((Outcome.Refused<MirrorLink>) outcome).refusal().message())
-                .contains("west:9092 is a node of this cluster");
+                .contains("west:9092 is a broker of this cluster");
     }
 
     @Test
@@ -98,9 +98,8 @@ class MirrorDecisionsTest {
                 .changes());
         ClusterState mirrored = mirror(linked, orders(ID, 1, Map.of()));
 
-        assertThat(refusal(own, orders(ID, 1, Map.of()))).contains("another topic than the one at the source");
-        assertThat(refusal(mirrored, orders(new TopicId(8, 8), 1, Map.of())))
-                .contains("was deleted at the source and made anew");
+        assertThat(refusal(own, orders(ID, 1, Map.of()))).contains("not the same topic");
+        assertThat(refusal(mirrored, orders(new TopicId(8, 8), 1, Map.of()))).contains("deleted and recreated");
     }
 
     @Test
@@ -114,7 +113,7 @@ class MirrorDecisionsTest {
 
         assertThat(again.image().topic("orders")).isEmpty();
         assertThat(MirrorDecisions.staysAway(deleted.image(), "west", orders(ID, 1, Map.of())))
-                .hasValueSatisfying(why -> assertThat(why).contains("deleted here"));
+                .hasValueSatisfying(why -> assertThat(why).contains("deleted in this cluster"));
     }
 
     @Test

@@ -72,7 +72,7 @@ class ShelfDecisionsTest {
                 ShelfDecisions.restore(cleared, new RestoreTopic("t", Optional.empty(), Optional.of(name)));
 
         assertThat(refused.changes()).isEmpty();
-        assertThat(refused.reply().toString()).contains("for themselves");
+        assertThat(refused.reply().toString()).contains("reserved for an internal topic");
     }
 
     /** The accident is noticed when the topic was made again, and perhaps deleted again. */
@@ -104,8 +104,8 @@ class ShelfDecisionsTest {
         assertThat(ShelfDecisions.restore(deleted(), BY_NAME).reply())
                 .isInstanceOfSatisfying(
                         Outcome.Refused.class,
-                        refused ->
-                                assertThat(refused.refusal().message()).contains("still to be deleted on nodes [1]"));
+                        refused -> assertThat(refused.refusal().message())
+                                .contains("not yet been deleted on brokers [1]"));
     }
 
     @Test

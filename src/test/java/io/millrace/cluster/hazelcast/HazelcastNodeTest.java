@@ -142,7 +142,7 @@ class HazelcastNodeTest {
         Await.until(
                 "they have found each other", () -> first.membership().members().size() == 3);
 
-        assertThat(first.founders().missing(Set.of(1, 2))).contains("3 nodes are needed", seeds.toString());
+        assertThat(first.founders().missing(Set.of(1, 2))).contains("3 brokers are required", seeds.toString());
         assertThat(first.founders().missing(Set.of(1, 2, 4))).contains("127.0.0.1:" + ports.get(2));
         start(3, 2, new UUID(3, 3));
         Await.until("the last one has come", () -> first.membership().members().size() == 4);
@@ -159,7 +159,8 @@ class HazelcastNodeTest {
                 List.of("127.0.0.1:" + ports.get(0), "localhost:" + ports.get(0), "127.0.0.1:1"));
 
         assertThat(node.founders().missing(Set.of(1)))
-                .endsWith("where 127.0.0.1:%1$d and localhost:%1$d are one address".formatted(ports.get(0)));
+                .endsWith(
+                        "where 127.0.0.1:%1$d and localhost:%1$d resolve to the same address".formatted(ports.get(0)));
     }
 
     @Test
@@ -168,7 +169,7 @@ class HazelcastNodeTest {
 
         assertThatThrownBy(() -> start(1, 1, new UUID(9, 9)))
                 .isInstanceOf(IOException.class)
-                .hasMessageContaining("Node number 1 is in use");
+                .hasMessageContaining("Node ID 1 is already in use");
     }
 
     @Test
@@ -211,7 +212,7 @@ class HazelcastNodeTest {
 
             Await.until("it is alone, and takes nobody", () -> isFrozenAlone(alone));
 
-            assertThat(HostedNode.await(alone.restartWanted())).contains("2 nodes answer");
+            assertThat(HostedNode.await(alone.restartWanted())).contains("2 brokers are reachable");
             assertThat(alone.isRunning()).isFalse();
         } finally {
             vertx.close().await();

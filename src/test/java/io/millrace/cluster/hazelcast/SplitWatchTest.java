@@ -73,7 +73,7 @@ class SplitWatchTest {
         clock.advanceMs(1);
         look(watch);
 
-        assertThat(told).singleElement().asString().contains("1 nodes answer");
+        assertThat(told).singleElement().asString().contains("1 brokers are reachable");
     }
 
     @Test

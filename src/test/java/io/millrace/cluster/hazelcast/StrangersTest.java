@@ -17,7 +17,7 @@ class StrangersTest {
 
         assertThat(counts).isFalse();
         assertThat(strangers.obstacle("journals are needed", List.of(OTHER)))
-                .contains("node 2 has the data of cluster theirs", "that of ours");
+                .contains("broker 2 has the data of cluster theirs", "cluster ours");
         assertThat(strangers.obstacle("", List.of(OTHER))).isEmpty();
         assertThat(strangers.obstacle("journals are needed", List.of())).isEqualTo("journals are needed");
     }

@@ -78,7 +78,7 @@ class ClusterJournalTest {
             first.append(entry(first.tail(), claim(6), 1));
         }
 
-        assertThatThrownBy(() -> JournalClusterStore.open(dir, 1)).hasMessageContaining("start it with --cluster");
+        assertThatThrownBy(() -> JournalClusterStore.open(dir, 1)).hasMessageContaining("with --cluster");
     }
 
     @Test
@@ -96,8 +96,8 @@ class ClusterJournalTest {
         }
 
         assertThatThrownBy(() -> MetadataJournal.open(dir))
-                .hasMessageContaining("has reached level " + (ChangeKind.HIGHEST + 1))
-                .hasMessageContaining("start that version instead");
+                .hasMessageContaining("is at feature level " + (ChangeKind.HIGHEST + 1))
+                .hasMessageContaining("run that version instead");
     }
 
     @RepeatedTest(5)

@@ -51,7 +51,7 @@ class MetadataCopyTest {
 
         for (int length = 1; length < whole.length; length++) {
             byte[] cut = Arrays.copyOf(whole, length);
-            assertThatThrownBy(() -> MetadataCopy.of(cut)).hasMessageContaining("damaged at byte 0");
+            assertThatThrownBy(() -> MetadataCopy.of(cut)).hasMessageContaining("corrupt at byte 0");
         }
     }
 }

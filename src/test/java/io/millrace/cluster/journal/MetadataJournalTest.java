@@ -36,7 +36,7 @@ class MetadataJournalTest {
         Path taken = Files.createFile(dir.resolve("taken"));
 
         assertThatThrownBy(() -> MetadataJournal.open(taken))
-                .hasMessageContaining("The data directory " + taken + " cannot be used: ")
+                .hasMessageContaining("Cannot use the data directory " + taken)
                 .hasMessageContaining("is not a directory")
                 .hasMessageContaining("log.dirs");
     }
@@ -118,7 +118,7 @@ class MetadataJournalTest {
             assertThatThrownBy(() -> MetadataJournal.open(dir, EMPTY))
                     .as("flipped at %d", position)
                     .isInstanceOf(IOException.class)
-                    .hasMessageContaining("Restore it from a copy, or move it away");
+                    .hasMessageContaining("Restore it from a backup");
             assertThat(Files.readAllBytes(file)).isEqualTo(damaged);
         }
     }

@@ -167,8 +167,8 @@ class RoleResourceTest {
                     POST   |         | {"name":"known","members":["bob"]}         | 'known' already exists
                     POST   |         | {"name":"new","members":[]}                | at least one member
                     POST   |         | {"name":"new","members":["role:known"]}    | must be a user or a group
-                    POST   |         | {"name":"new","members":["User:*"]}        | Make the rules for User:*
-                    POST   |         | {"name":"a*","members":["ann"]}            | no star
+                    POST   |         | {"name":"new","members":["User:*"]}        | Create the ACLs for User:*
+                    POST   |         | {"name":"a*","members":["ann"]}            | must not contain '*'
                     PATCH  | unknown | {"add":["ann"]}                            | Role 'unknown' does not exist
                     PATCH  | known   | {"give":["ann"]}                           | Unknown field 'give'
                     DELETE | unknown | ~~                                         | Role 'unknown' does not exist

@@ -157,7 +157,7 @@ class SocketReplicaTransportTest {
 
         assertThat(answer)
                 .isInstanceOf(Exception.class)
-                .hasToString("java.util.concurrent.TimeoutException: no answer came in time");
+                .hasToString("java.util.concurrent.TimeoutException: the request timed out");
     }
 
     @Test
@@ -179,7 +179,7 @@ class SocketReplicaTransportTest {
     void aNodeThatServesNothingIsNoSilence() {
         Object answer = await(ask(new byte[] {1}, TIMEOUT_MS));
 
-        assertThat(answer).isInstanceOf(IOException.class).asString().contains("node 1 cannot be connected to");
+        assertThat(answer).isInstanceOf(IOException.class).asString().contains("cannot connect to broker 1");
     }
 
     @Test

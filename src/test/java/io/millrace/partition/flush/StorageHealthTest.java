@@ -49,7 +49,7 @@ class StorageHealthTest {
                 lines.list.stream().map(ILoggingEvent::getFormattedMessage).toList();
         assertThat(said).hasSize(2);
         assertThat(said.get(0)).contains("could not write");
-        assertThat(said.get(1)).contains("writes work again");
+        assertThat(said.get(1)).contains("writes are succeeding again");
     }
 
     @Test
@@ -65,7 +65,7 @@ class StorageHealthTest {
                     .message();
 
             assertThat(message).contains("ulimit -n").doesNotContain("repair");
-            assertThat(health.failing().orElseThrow()).contains("ulimit -n").doesNotContain("the disk");
+            assertThat(health.failing().orElseThrow()).contains("ulimit -n").doesNotContain("are failing");
         }
     }
 }

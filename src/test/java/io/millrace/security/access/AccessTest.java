@@ -87,7 +87,7 @@ class AccessTest {
         assertEquals(
                 new Verdict(true, Verdict.Reason.RULE, List.of(all)),
                 ann.explain(Operation.READ, ResourceKind.TOPIC, "orders-eu"));
-        assertEquals("User:* may not DELETE topic orders-eu", never.toString());
+        assertEquals("User:* is not allowed to DELETE topic orders-eu", never.toString());
     }
 
     @Test

@@ -128,14 +128,14 @@ class RolesTest {
 
     @ParameterizedTest
     @CsvSource(textBlock = """
-            Role:analyst, User:*,       *,        ALL,  true,  Make the rules for User:*
+            Role:analyst, User:*,       *,        ALL,  true,  Create the ACLs for User:*
             Role:analyst, Role:other,   *,        ALL,  true,  must be a user or a group
             Role:analyst, User:,        *,        ALL,  true,  must be a user or a group
-            Role:analyst, User:ann,     10.0.0.1, ALL,  true,  from every host
-            Role:analyst, User:ann,     *,        CREATE_TOKENS, true,  for ALL operations
-            Role:analyst, User:ann,     *,        ALL,  false, allowed
-            Role:,        User:ann,     *,        ALL,  true,  The name of a role
-            Role:*,       User:ann,     *,        ALL,  true,  no star
+            Role:analyst, User:ann,     10.0.0.1, ALL,  true,  from all hosts
+            Role:analyst, User:ann,     *,        CREATE_TOKENS, true,  ALL operations
+            Role:analyst, User:ann,     *,        ALL,  false, allow ALL
+            Role:,        User:ann,     *,        ALL,  true,  A role name must be 1 to
+            Role:*,       User:ann,     *,        ALL,  true,  must not contain '*'
             """)
     void namesWhatIsWrongWithAMember(
             String role, String member, String host, Operation operation, boolean allows, String reason) {

@@ -56,7 +56,7 @@ class IssuerTest {
                 .putHeader("Location", "/other")
                 .end());
 
-        awaitTrouble("it answered 302. Nobody can log in with a token.");
+        awaitTrouble("HTTP 302. Token authentication is unavailable.");
         assertThat(asked).containsOnly("/keys");
     }
 
@@ -64,7 +64,7 @@ class IssuerTest {
     void readsNoMoreThanKeysNeed() throws Exception {
         ask(request -> request.response().end(" ".repeat((1 << 20) + 1)));
 
-        awaitTrouble("it answered with more than 1 MB");
+        awaitTrouble("larger than 1 MB");
     }
 
     @Test
@@ -77,7 +77,7 @@ class IssuerTest {
             }
         });
 
-        awaitTrouble("it answered 503: in repair");
+        awaitTrouble("HTTP 503: in repair");
         Await.until("the keys come", () -> issuers.troubles().isEmpty());
     }
 }

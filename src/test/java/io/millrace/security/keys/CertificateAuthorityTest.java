@@ -81,8 +81,7 @@ class CertificateAuthorityTest {
                 .certificate()
                 .verify(second.certificate().getPublicKey());
         assertThatThrownBy(() -> CertificateAuthority.read("node.pem", member.certificatesPem() + member.keyPem()))
-                .hasMessage("The certificate of CN=member in node.pem is not that of an authority: it may not sign"
-                        + " others.");
+                .hasMessageContainingAll("CN=member", "node.pem", "not a CA certificate");
     }
 
     @Test

@@ -93,7 +93,7 @@ class KeySourceTest {
         }
         assertThatThrownBy(() -> source("", file, Secret.of("wrong")).identities())
                 .isInstanceOf(UnusableKeysException.class)
-                .hasMessageContaining("ssl.keystore.password does not fit")
+                .hasMessageContaining("ssl.keystore.password is incorrect")
                 .hasMessageContaining(file.toString());
     }
 
@@ -167,13 +167,13 @@ class KeySourceTest {
         openssl.run("pkcs8 -topk8 -in rsa.key -out locked.key -passout pass:secret");
         Files.writeString(directory.resolve("locked.pem"), read("rsa.crt") + read("locked.key"));
 
-        assertRefused("strangers.pem", Secret.NONE, "does not belong to the certificate of CN=rsa");
+        assertRefused("strangers.pem", Secret.NONE, "does not match the certificate of CN=rsa");
         assertRefused("alone.pem", Secret.NONE, "without its certificate");
-        assertRefused("cut.pem", Secret.NONE, "is cut off");
-        assertRefused("text.pem", Secret.NONE, "holds no PEM text");
-        assertRefused("rsa.crt", Secret.NONE, "holds no private key");
-        assertRefused("locked.pem", Secret.NONE, "set ssl.key.password");
-        assertRefused("locked.pem", Secret.of("wrong"), "the password does not fit");
+        assertRefused("cut.pem", Secret.NONE, "is truncated");
+        assertRefused("text.pem", Secret.NONE, "not in PEM format");
+        assertRefused("rsa.crt", Secret.NONE, "contains no private key");
+        assertRefused("locked.pem", Secret.NONE, "Set ssl.key.password");
+        assertRefused("locked.pem", Secret.of("wrong"), "the password is incorrect");
         assertRefused("missing.pem", Secret.NONE, "does not exist");
     }
 

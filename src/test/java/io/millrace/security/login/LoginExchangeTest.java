@@ -101,7 +101,7 @@ class LoginExchangeTest {
             LoginStep second = server.answer(new String(client.evaluateChallenge(challenge.getBytes(UTF_8)), UTF_8));
 
             assertThat(challenge).endsWith(",i=5000");
-            assertThat(second).isEqualTo(new LoginStep.Refused(name, "the name or the password is wrong"));
+            assertThat(second).isEqualTo(new LoginStep.Refused(name, "invalid user name or password"));
         }
         assertThat(directory().stranger("nobody", mechanism))
                 .isEqualTo(directory().stranger("nobody", mechanism));

@@ -73,9 +73,9 @@ class MemberKeysTest {
         assertThatThrownBy(() -> read("node.pem", "stranger.pem"))
                 .isInstanceOf(UnusableKeysException.class)
                 .hasMessageContaining(
-                        "Other nodes would refuse the certificate in the file " + home.resolve("node.pem"))
-                .hasMessageContaining("signed by an authority in the file " + home.resolve("stranger.pem"));
-        assertThatThrownBy(() -> read("expired.pem", "ca.pem")).hasMessageContaining("Other nodes would refuse");
+                        "Other brokers would reject the certificate in the file " + home.resolve("node.pem"))
+                .hasMessageContaining("signed by a CA in the file " + home.resolve("stranger.pem"));
+        assertThatThrownBy(() -> read("expired.pem", "ca.pem")).hasMessageContaining("Other brokers would reject");
         assertThatThrownBy(() -> read("node.pem", "")).hasMessageContaining("cluster.tls.truststore.location");
     }
 }

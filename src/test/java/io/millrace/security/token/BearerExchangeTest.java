@@ -82,7 +82,7 @@ class BearerExchangeTest {
 
         assertThat(exchange.answer(message(token, "n,a=ann,"))).isInstanceOf(Done.class);
         assertThat(exchange.answer(message(token, "n,a=bob,")))
-                .isEqualTo(new Refused("ann", "it asks to be somebody else than it logs in as"));
+                .isEqualTo(new Refused("ann", "the authorization ID differs from the token's principal"));
     }
 
     @ParameterizedTest

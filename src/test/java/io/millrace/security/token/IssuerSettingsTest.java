@@ -57,7 +57,7 @@ class IssuerSettingsTest {
             })
     void asksNowhereElse(String address) {
         assertThatThrownBy(() -> IssuerSettings.of(settings(KEYS, address)))
-                .hasMessageStartingWith("Invalid value '" + address + "' for " + KEYS + ": it must be an address");
+                .hasMessageStartingWith("Invalid value '" + address + "' for " + KEYS + ": it must be an https:// URL");
     }
 
     @Test
@@ -91,6 +91,6 @@ class IssuerSettingsTest {
         assertThat(asked.discovery().orElseThrow()).hasToString(Mint.ISSUER + "/.well-known/openid-configuration");
         assertThat(told.discovery()).isEmpty();
         assertThatThrownBy(() -> signIn(id, "console"))
-                .hasMessageStartingWith("oauth.console.client.id is set without " + KEYS);
+                .hasMessageStartingWith("oauth.console.client.id requires " + KEYS);
     }
 }

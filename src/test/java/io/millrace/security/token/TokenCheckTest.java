@@ -55,11 +55,11 @@ class TokenCheckTest {
 
     @Test
     void refusesWhatIsNotInTime() {
-        assertThat(reason(claims -> claims.setClaim("exp", Mint.NOW_S - 31))).startsWith("it has ended");
-        assertThat(reason(claims -> claims.setClaim("nbf", Mint.NOW_S + 31))).startsWith("it does not count yet");
-        assertThat(reason(claims -> claims.unsetClaim("exp"))).startsWith("it has no end");
-        assertThat(reason(claims -> claims.unsetClaim("iat"))).startsWith("it does not say when it was issued");
-        assertThat(reason(claims -> claims.setClaim("exp", "tomorrow"))).startsWith("its claims are malformed");
+        assertThat(reason(claims -> claims.setClaim("exp", Mint.NOW_S - 31))).contains("has expired");
+        assertThat(reason(claims -> claims.setClaim("nbf", Mint.NOW_S + 31))).contains("not yet valid");
+        assertThat(reason(claims -> claims.unsetClaim("exp"))).contains("no expiration time");
+        assertThat(reason(claims -> claims.unsetClaim("iat"))).contains("no issue time");
+        assertThat(reason(claims -> claims.setClaim("exp", "tomorrow"))).contains("claims are malformed");
     }
 
     @Test
@@ -76,20 +76,20 @@ class TokenCheckTest {
     @Test
     void refusesWhatIsForOthersOrFromOthers() {
         assertThat(reason(claims -> claims.setClaim("aud", List.of("mail", "wiki"))))
-                .startsWith("it is for [mail, wiki], not for other or millrace");
-        assertThat(reason(claims -> claims.unsetClaim("aud"))).startsWith("it is for null");
+                .contains("audience is [mail, wiki]", "expected other or millrace");
+        assertThat(reason(claims -> claims.unsetClaim("aud"))).contains("audience is null");
         assertThat(reason(claims -> claims.setClaim("iss", Mint.ISSUER + "/")))
-                .startsWith("it is not of the issuer " + Mint.ISSUER);
-        assertThat(reason(claims -> claims.unsetClaim("iss"))).startsWith("it is not of the issuer");
+                .contains("not issued by " + Mint.ISSUER);
+        assertThat(reason(claims -> claims.unsetClaim("iss"))).contains("not issued by");
     }
 
     @Test
     void refusesWhoHasNoName() {
-        assertThat(reason(claims -> claims.unsetClaim("sub"))).startsWith("it names nobody");
-        assertThat(reason(claims -> claims.setClaim("sub", " "))).startsWith("it names nobody");
-        assertThat(reason(claims -> claims.setClaim("sub", List.of("ann")))).startsWith("its claims are malformed");
+        assertThat(reason(claims -> claims.unsetClaim("sub"))).contains("no user name");
+        assertThat(reason(claims -> claims.setClaim("sub", " "))).contains("no user name");
+        assertThat(reason(claims -> claims.setClaim("sub", List.of("ann")))).contains("claims are malformed");
         assertThat(reason(claims -> claims.setClaim("scope", List.of("read", "read"))))
-                .startsWith("its scopes");
+                .contains("scopes are not a list");
     }
 
     @Test
@@ -129,7 +129,7 @@ class TokenCheckTest {
         JwtClaims claims = Mint.good();
         claims.setClaim("groups", Stream.generate(() -> "g").limit(16_384).toList());
 
-        assertThat(reason(MINT.sign(claims))).isEqualTo("it has more than 16 KB");
+        assertThat(reason(MINT.sign(claims))).contains("larger than 16 KB");
     }
 
     @Test
@@ -190,10 +190,10 @@ class TokenCheckTest {
 
     @Test
     void keySetsWithoutAPublicKeyAreRefused() {
-        assertThatThrownBy(() -> KeySet.parse("<html>")).hasMessage("what it says is no set of keys (JWKS)");
-        assertThatThrownBy(() -> KeySet.parse("{}")).hasMessage("what it says is no set of keys (JWKS)");
+        assertThatThrownBy(() -> KeySet.parse("<html>")).hasMessageContaining("not a JSON Web Key Set");
+        assertThatThrownBy(() -> KeySet.parse("{}")).hasMessageContaining("not a JSON Web Key Set");
         assertThatThrownBy(() -> KeySet.parse("{\"keys\":[{\"kty\":\"oct\",\"k\":\"AAAA\"},{\"kty\":\"new\"}]}"))
-                .hasMessage("its set of keys has none to check signatures with");
+                .hasMessageContaining("no signature verification key");
     }
 
     private String reason(Consumer<JwtClaims> change) {

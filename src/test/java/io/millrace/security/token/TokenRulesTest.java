@@ -19,10 +19,12 @@ class TokenRulesTest {
         BrokerConfig withAudience = KEYS.with("sasl.oauthbearer.expected.audience", "millrace");
 
         assertThatThrownBy(() -> TokenRules.of(KEYS.of(LISTENER)))
-                .hasMessageStartingWith("sasl.oauthbearer.jwks.endpoint.url is set without"
-                        + " sasl.oauthbearer.expected.audience: set it to whom tokens must be for");
+                .hasMessageContainingAll(
+                        "sasl.oauthbearer.jwks.endpoint.url",
+                        "requires sasl.oauthbearer.expected.audience",
+                        "aud claim");
         assertThatThrownBy(() -> TokenRules.of(withAudience.of(LISTENER)))
-                .hasMessageContaining("without sasl.oauthbearer.expected.issuer")
+                .hasMessageContaining("requires sasl.oauthbearer.expected.issuer")
                 .hasMessageEndingWith("set sasl.oauthbearer.allow.unverified.issuer=true.");
     }
 

@@ -54,7 +54,7 @@ class StoredChunkTest {
 
         assertThatThrownBy(() -> StoredChunk.write(
                         OpenFiles.unlimited(FileOpener.SYSTEM), home.resolve("1.chunk"), given, "given"))
-                .hasMessageContaining("no whole batch at byte");
+                .hasMessageContaining("no complete batch at byte");
         assertThat(home).isEmptyDirectory();
     }
 }

@@ -48,7 +48,8 @@ public final class ReplicaPlacement {
         if (replicationFactor > ring.size() + spare.size() || ring.isEmpty()) {
             return Outcome.refused(
                     Reason.INVALID_REPLICATION_FACTOR,
-                    "Replication factor %d needs as many brokers; registered: %d, of which %d are ready for new partitions."
+                    ("Replication factor %d is larger than the number of available brokers: %d registered, %d"
+                                    + " ready for new partitions.")
                             .formatted(replicationFactor, registered.size(), ring.size()));
         }
         List<PartitionRegistration> placed = new ArrayList<>(count);
@@ -67,7 +68,8 @@ public final class ReplicaPlacement {
             String complaint = complaint(replicas, replicationFactor);
             if (!complaint.isEmpty()) {
                 return Outcome.refused(
-                        Reason.INVALID_REPLICA_ASSIGNMENT, "Replicas of partition " + partition + ": " + complaint);
+                        Reason.INVALID_REPLICA_ASSIGNMENT,
+                        "Invalid replica assignment for partition " + partition + ": " + complaint);
             }
             placed.add(registration(partition, replicas));
         }
@@ -135,7 +137,7 @@ public final class ReplicaPlacement {
 
     private String complaint(List<Integer> replicas, int replicationFactor) {
         if (replicas.isEmpty()) {
-            return "the list is empty.";
+            return "the replica list is empty.";
         }
         Set<Integer> seen = new HashSet<>();
         for (int replica : replicas) {
@@ -143,15 +145,15 @@ public final class ReplicaPlacement {
                 return "broker " + replica + " is not registered.";
             }
             if (!seen.add(replica)) {
-                return "broker " + replica + " is named more than once.";
+                return "broker " + replica + " is listed more than once.";
             }
         }
         if (replicas.stream().noneMatch(this::active)) {
-            return "none of the brokers " + replicas + " is running.";
+            return "none of the brokers " + replicas + " is online.";
         }
         return replicas.size() == replicationFactor
                 ? ""
-                : "there are %d, but other partitions have %d.".formatted(replicas.size(), replicationFactor);
+                : "it has %d replicas, but other partitions have %d.".formatted(replicas.size(), replicationFactor);
     }
 
     private boolean active(int node) {
