@@ -109,8 +109,8 @@ final class GroupViews {
                         .put("state", group.state())
                         .put("type", group.type())
                         .put("members", group.members())
-                        .put("lag", there.lag())
-                        .put("lag_ms", there.lagMs()));
+                        .put("lag", there.lagKnown() ? there.lag() : null)
+                        .put("lag_ms", there.lagKnown() ? there.lagMs() : null));
     }
 
     static JsonObject toJson(RebalanceHistory.Reply history) {

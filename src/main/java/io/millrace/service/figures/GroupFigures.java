@@ -59,7 +59,7 @@ public final class GroupFigures implements FigureSource {
     }
 
     /** A group in all partitions of a topic. */
-    private record OfTopic(String groupId, String topic, long lag, long committed) {}
+    private record OfTopic(String groupId, String topic, long lag, long committed, boolean lagKnown) {}
 
     /** A group with what it is ranked by. */
     private record Ranked(GroupSummary group, boolean hasMembers, long lag) {}
@@ -78,10 +78,10 @@ public final class GroupFigures implements FigureSource {
                 .map(Ranked::group)
                 .toList();
         UnavailablePartitions unknown = unavailable.get();
-        List<OfTopic> topics = most(groups, GroupFigures::byTopic, OfTopic::lag);
+        List<OfTopic> topics = most(groups, group -> byTopic(group, unknown), OfTopic::lag);
         out.gauge("kafka_consumergroup_lag_sum", "Consumer group lag on a topic, in records");
         topics.stream()
-                .filter(one -> !unknown.hasAnyOf(one.topic()))
+                .filter(OfTopic::lagKnown)
                 .forEach(one -> out.sample(one.lag(), "consumergroup", one.groupId(), "topic", one.topic()));
         out.gauge("kafka_consumergroup_current_offset_sum", "Sum of a group's committed offsets on a topic");
         topics.forEach(one -> out.sample(one.committed(), "consumergroup", one.groupId(), "topic", one.topic()));
@@ -108,14 +108,15 @@ public final class GroupFigures implements FigureSource {
         return most;
     }
 
-    private static Stream<OfTopic> byTopic(GroupSummary group) {
+    private static Stream<OfTopic> byTopic(GroupSummary group, UnavailablePartitions unknown) {
         return group.topics()
                 .filter(topic -> topic.committed().isPresent())
                 .map(topic -> new OfTopic(
                         group.groupId(),
                         topic.topic(),
                         topic.lag(),
-                        topic.committed().getAsLong()));
+                        topic.committed().getAsLong(),
+                        !unknown.affect(topic)));
     }
 
     /** Kinds without an alert are there with 0, so that a rule can tell "none" from "not known". */
@@ -134,7 +135,8 @@ public final class GroupFigures implements FigureSource {
                 group -> group.partitions().stream().map(partition -> new One(group.groupId(), partition)),
                 One::lag);
         List<One> known = most.stream()
-                .filter(one -> !unknown.has(one.partition().partition()))
+                .filter(one -> one.partition().lagKnown()
+                        && !unknown.has(one.partition().partition()))
                 .toList();
         out.gauge("kafka_consumergroup_lag", "Consumer group lag in records, for the partitions with the most lag");
         known.forEach(one -> out.sample(one.lag(), one.labels()));

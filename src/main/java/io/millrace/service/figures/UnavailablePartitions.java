@@ -44,9 +44,12 @@ public final class UnavailablePartitions {
 
     /** Whether the total lag of a group in some topics is unknown. */
     public boolean affect(GroupSummary group, Predicate<String> topics) {
-        return !byTopic.isEmpty()
-                && group.topics()
-                        .anyMatch(each ->
-                                each.committed().isPresent() && hasAnyOf(each.topic()) && topics.test(each.topic()));
+        return group.topics()
+                .anyMatch(each -> each.committed().isPresent() && affect(each) && topics.test(each.topic()));
+    }
+
+    /** A leader that is reachable can still fail to respond, for example when its disk hangs. */
+    boolean affect(GroupSummary.OfTopic topic) {
+        return !topic.lagKnown() || hasAnyOf(topic.topic());
     }
 }

@@ -3,12 +3,18 @@ package io.millrace.service.figures;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.common.Outcome;
+import io.millrace.common.TopicId;
+import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.group.command.RebalanceHistory;
+import io.millrace.coordinator.group.command.ViewGroups.GroupView;
+import io.millrace.coordinator.group.command.ViewGroups.PositionView;
+import io.millrace.coordinator.group.event.CommittedOffset;
 import io.millrace.coordinator.group.watch.GroupAlert;
 import io.millrace.coordinator.group.watch.GroupAlert.Kind;
 import io.millrace.coordinator.group.watch.GroupLag;
 import io.millrace.coordinator.group.watch.GroupSummary;
 import io.millrace.coordinator.group.watch.LagCourse;
+import io.millrace.coordinator.group.watch.LogView;
 import io.millrace.metrics.Exposition;
 import io.millrace.metrics.Exposition.Family;
 import io.millrace.metrics.Exposition.Sample;
@@ -16,6 +22,7 @@ import io.millrace.service.group.GroupInsight;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
@@ -23,7 +30,7 @@ class GroupFiguresTest {
     @Test
     void countsAlertsByKindAndHasThoseThatDoNotStand() {
         GroupFigures figures = new GroupFigures(
-                new Alerting(List.of(alert(Kind.LAG, "a"), alert(Kind.LAG, "b"), alert(Kind.DATA_LOSS, "a"))),
+                new Insight(Map.of(), List.of(alert(Kind.LAG, "a"), alert(Kind.LAG, "b"), alert(Kind.DATA_LOSS, "a"))),
                 () -> UnavailablePartitions.NONE,
                 10,
                 10);
@@ -47,17 +54,38 @@ class GroupFiguresTest {
                         new Sample(0, List.of("kind", "dead-letter-flood")));
     }
 
+    @Test
+    void exportsNoLagForAPartitionWhoseLeaderDidNotRespond() {
+        PositionView known = committed(new TopicPartition("orders", 0));
+        PositionView unknown = committed(new TopicPartition("payments", 0));
+        GroupView view = new GroupView("app", "Empty", "Classic", "", List.of(), List.of(known, unknown), 0, List.of());
+        GroupLag lag = GroupLag.of(view, Map.of(known, new LogView(0, 5, 5, Optional.empty())), 0);
+        Exposition out = new Exposition();
+
+        new GroupFigures(
+                        new Insight(Map.of("app", GroupSummary.of(lag)), List.of()),
+                        () -> UnavailablePartitions.NONE,
+                        10,
+                        10)
+                .addTo(out);
+
+        assertThat(out.families().stream()
+                        .filter(family -> family.name().startsWith("kafka_consumergroup_lag"))
+                        .flatMap(family -> family.samples().stream()))
+                .hasSize(3)
+                .allMatch(sample -> sample.labels().contains("orders"));
+    }
+
+    private static PositionView committed(TopicPartition partition) {
+        var offset = new CommittedOffset(TopicId.ZERO, 5, -1, "", 0, Optional.empty());
+        return new PositionView(TopicId.ZERO, partition, Optional.of(offset), Optional.empty());
+    }
+
     private static GroupAlert alert(Kind kind, String groupId) {
         return new GroupAlert(kind, groupId, "it is so", 0);
     }
 
-    /** Groups of which nothing is known but their alerts. */
-    private record Alerting(List<GroupAlert> alerts) implements GroupInsight {
-        @Override
-        public Map<String, GroupSummary> latest() {
-            return Map.of();
-        }
-
+    private record Insight(Map<String, GroupSummary> latest, List<GroupAlert> alerts) implements GroupInsight {
         @Override
         public Future<Outcome<GroupLag>> lag(String groupId) {
             throw new UnsupportedOperationException("not asked here");

@@ -25,7 +25,8 @@ public final class GroupSummary {
     private static final int LAG = 0;
     private static final int LAG_MS = 1;
     private static final int COMMITTED = 2;
-    private static final int COLUMNS = 3;
+    private static final int UNKNOWN_PARTITIONS = 3;
+    private static final int COLUMNS = 4;
 
     private static final long NOTHING_COMMITTED = Long.MIN_VALUE;
 
@@ -42,11 +43,12 @@ public final class GroupSummary {
      *
      * @param lagMs the age of the oldest unconsumed record
      * @param committed the sum of the committed offsets, or empty if there are none
+     * @param lagKnown false if a leader did not respond; the lag then covers only the other partitions
      */
-    public record OfTopic(String topic, long lag, long lagMs, OptionalLong committed) {}
+    public record OfTopic(String topic, long lag, long lagMs, OptionalLong committed, boolean lagKnown) {}
 
     /** A partition that has a committed offset. */
-    public record OfPartition(TopicPartition partition, long lag, long lagMs, long committed) {}
+    public record OfPartition(TopicPartition partition, long lag, long lagMs, long committed, boolean lagKnown) {}
 
     private GroupSummary(
             String groupId,
@@ -79,11 +81,13 @@ public final class GroupSummary {
                         partition.partition(),
                         partition.lag().orElse(0L),
                         partition.lagMs().orElse(0L),
-                        partition.committed().get());
+                        partition.committed().get(),
+                        partition.lag().isPresent());
                 partitions.add(one);
                 int at = Objects.requireNonNull(rows.get(one.partition().topic())) * COLUMNS;
                 numbers[at + LAG] += one.lag();
                 numbers[at + LAG_MS] = Math.max(numbers[at + LAG_MS], one.lagMs());
+                numbers[at + UNKNOWN_PARTITIONS] += one.lagKnown() ? 0 : 1;
                 long before = numbers[at + COMMITTED];
                 numbers[at + COMMITTED] = (before == NOTHING_COMMITTED ? 0 : before) + one.committed();
             }
@@ -162,7 +166,8 @@ public final class GroupSummary {
                 topics[row],
                 numbers[row * COLUMNS + LAG],
                 numbers[row * COLUMNS + LAG_MS],
-                committed == NOTHING_COMMITTED ? OptionalLong.empty() : OptionalLong.of(committed));
+                committed == NOTHING_COMMITTED ? OptionalLong.empty() : OptionalLong.of(committed),
+                numbers[row * COLUMNS + UNKNOWN_PARTITIONS] == 0);
     }
 
     /** Empty for a group that is not tracked. */
