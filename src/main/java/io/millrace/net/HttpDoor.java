@@ -1,5 +1,7 @@
 package io.millrace.net;
 
+import io.millrace.net.memory.ConnectionCapacity;
+import io.millrace.net.memory.HttpHeaderGuard;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -16,7 +18,12 @@ final class HttpDoor extends ChannelInboundHandlerAdapter {
     private static final Logger log = LoggerFactory.getLogger(HttpDoor.class);
     private static final int TLS_HANDSHAKE = 0x16;
 
+    private final ConnectionCapacity capacity;
     private boolean refused;
+
+    HttpDoor(ConnectionCapacity capacity) {
+        this.capacity = capacity;
+    }
 
     @Override
     public void channelRead(ChannelHandlerContext channel, Object message) {
@@ -37,7 +44,8 @@ final class HttpDoor extends ChannelInboundHandlerAdapter {
             return;
         }
         if (first >= 0) {
-            channel.pipeline().remove(this);
+            String client = Peer.of(channel.channel(), "HTTP").clientAddress();
+            channel.pipeline().replace(this, "headerGuard", new HttpHeaderGuard(capacity, client));
         }
         channel.fireChannelRead(message);
     }

@@ -48,9 +48,12 @@ public final class HttpsDoor extends ChannelInboundHandlerAdapter {
     /** Without it, Linux takes megabytes for each client that does not read. Sockets other than epoll's ignore it. */
     private static final long MAX_UNSENT_IN_KERNEL_BYTES = 128 << 10;
 
+    private final ConnectionCapacity capacity;
     private boolean refused;
 
-    private HttpsDoor() {}
+    private HttpsDoor(ConnectionCapacity capacity) {
+        this.capacity = capacity;
+    }
 
     /** Whether sockets with these options are for this. */
     public static boolean isFor(SocketUse use, TcpConfig options) {
@@ -74,7 +77,7 @@ public final class HttpsDoor extends ChannelInboundHandlerAdapter {
                     channel.pipeline()
                             .addLast(new Counted(capacity, kind))
                             .addLast(new HttpOutputGuard(output))
-                            .addLast("door", encrypted ? new HttpsDoor() : new HttpDoor());
+                            .addLast("door", encrypted ? new HttpsDoor(capacity) : new HttpDoor(capacity));
                     listening.fireChannelRead(accepted);
                 }
             });
@@ -140,7 +143,7 @@ public final class HttpsDoor extends ChannelInboundHandlerAdapter {
     }
 
     /** Says in the log why a handshake failed, which Vert.x tells without the client's address. */
-    private static final class Greeting extends ChannelInboundHandlerAdapter {
+    private final class Greeting extends ChannelInboundHandlerAdapter {
         @Override
         public void userEventTriggered(ChannelHandlerContext channel, Object event) {
             if (event instanceof SslHandshakeCompletionEvent handshake) {
@@ -152,7 +155,7 @@ public final class HttpsDoor extends ChannelInboundHandlerAdapter {
                             address(channel),
                             TlsFailure.reason(handshake.cause()));
                 }
-                channel.pipeline().replace(this, "door", new HttpDoor());
+                channel.pipeline().replace(this, "door", new HttpDoor(capacity));
             }
             channel.fireUserEventTriggered(event);
         }

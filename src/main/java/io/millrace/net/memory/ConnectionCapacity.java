@@ -29,6 +29,7 @@ public final class ConnectionCapacity {
     /** File descriptors for the JVM, the sockets between nodes and the guaranteed HTTP connections. */
     static final int RESERVED_FILES = 192;
 
+    private static final int HEADERS_DIVISOR = 4;
     private static final int BORROWED_DIVISOR = 32;
     private static final long SAMPLE_INTERVAL_MS = 1_000;
     private static final long LOG_INTERVAL_MS = 10_000;
@@ -41,6 +42,7 @@ public final class ConnectionCapacity {
     private final AtomicInteger count = new AtomicInteger();
     private final AtomicInteger httpCount = new AtomicInteger();
     private final AtomicLong httpBytes = new AtomicLong();
+    private final AtomicLong headerBytes = new AtomicLong();
     private final AtomicLong rejections = new AtomicLong();
     private final AtomicLong nextLogMs = new AtomicLong(Long.MIN_VALUE);
     private volatile long nextSampleMs = Long.MIN_VALUE;
@@ -134,6 +136,25 @@ public final class ConnectionCapacity {
             httpCount.addAndGet(connections);
             httpBytes.addAndGet((long) connections * kind.heapBytes);
         }
+    }
+
+    /** Counts large HTTP headers until {@link #removeHeaders}. Returns false, and logs why, if their connection must be closed instead. */
+    boolean addHeaders(long bytes, String clientAddress) {
+        if (headerBytes.addAndGet(bytes) > heap.limitBytes() / HEADERS_DIVISOR) {
+            headerBytes.addAndGet(-bytes);
+            rejected(
+                    clientAddress,
+                    "large HTTP headers use a quarter of " + heap.use().setting()
+                            + ". Send smaller headers, or raise that limit.");
+            return false;
+        }
+        heap.add(bytes);
+        return true;
+    }
+
+    void removeHeaders(long bytes) {
+        headerBytes.addAndGet(-bytes);
+        heap.add(-bytes);
     }
 
     /** Counts a connection that a limit rejected. Logs one line for each interval, because clients retry at once. */
