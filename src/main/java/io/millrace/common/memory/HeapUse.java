@@ -11,7 +11,7 @@ public enum HeapUse {
     PRODUCERS("idempotent producer state", 10),
     GROUPS("groups, members and committed offsets", 35),
     TRANSACTIONS("transactional IDs", 10),
-    SHARES("share group state", 10),
+    SHARES("share group state", 15),
     SCHEMAS("schemas", 15),
     CONNECTIONS("connections", 25),
     SESSIONS("fetch sessions", 12),
