@@ -4,7 +4,7 @@ import java.util.Map;
 
 /** One kind of load. An instance runs once and remembers what the brokers acknowledged. */
 interface Crowd {
-    /** Broker configs that this load needs. It must not raise a limit. */
+    /** Broker configs that this load needs. It must not raise a limit on memory. */
     default Map<String, String> settings() {
         return Map.of();
     }

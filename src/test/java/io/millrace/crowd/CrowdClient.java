@@ -75,9 +75,11 @@ final class CrowdClient implements AutoCloseable {
     }
 
     <T extends ApiMessage> T call(int nodeId, int version, ApiMessage request, Class<T> responseType) {
-        WireClient wire =
-                connections.computeIfAbsent(nodeId, id -> cluster.node(id).wire());
-        return responseType.cast(wire.ask(ApiKeys.forId(request.apiKey()), version, request));
+        return responseType.cast(wire(nodeId).ask(ApiKeys.forId(request.apiKey()), version, request));
+    }
+
+    WireClient wire(int nodeId) {
+        return connections.computeIfAbsent(nodeId, id -> cluster.node(id).wire());
     }
 
     /** Sends a request to the coordinator of a key, and retries retriable errors as a real client does. */

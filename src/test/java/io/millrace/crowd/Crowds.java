@@ -26,12 +26,15 @@ final class Crowds {
                 "transactional-ids",
                 longForm ? new TransactionalIds(1_000_000, 30_000) : new TransactionalIds(2_000, 2_000));
         crowds.put("share-groups", longForm ? new ShareGroups(20_000, 200) : new ShareGroups(40, 40));
+        crowds.put("aborted-transactions", new AbortedTransactions(longForm ? 5_000 : 80));
         crowds.put("producers", new ShortLivedProducers(longForm ? 25_000 : 1_500));
         crowds.put("busy-partitions", longForm ? new BusyPartitions(5_000, 20) : new BusyPartitions(500, 5));
         crowds.put("topics", longForm ? new ManyTopics(100_000, 5_000, 1) : new ManyTopics(100, 100, 1));
         crowds.put("partitions", longForm ? new ManyTopics(1_000, 50, 100) : new ManyTopics(2, 2, 100));
         crowds.put("acls", longForm ? new ManyAcls(1_000_000, 80_000) : new ManyAcls(5_000, 5_000));
         crowds.put("quotas", longForm ? new ManyQuotas(1_000_000, 50_000) : new ManyQuotas(2_000, 2_000));
+        crowds.put("client-ids", new ManyClientIds(longForm ? 500_000 : 2_000));
+        crowds.put("client-metrics", new ClientMetrics(longForm ? 20_000 : 300));
         crowds.put("group-configs", longForm ? new GroupConfigs(1_000_000, 50_000) : new GroupConfigs(500, 500));
         crowds.put("schemas", longForm ? new ManySchemas(100_000, 25_000) : new ManySchemas(300, 300));
         crowds.put("large-requests", new LargeRequests(longForm ? 1_000 : 160, 1_000_000));
@@ -46,6 +49,8 @@ final class Crowds {
         crowds.put("connections", longForm ? new ManyConnections(15_000, 10_000) : new ManyConnections(300, 300));
         crowds.put("slow-http", new SlowHttpClients(longForm ? 2_000 : 24));
         crowds.put("http-bodies", new LargeHttpBodies(longForm ? 1_000 : 12));
+        crowds.put("http-headers", new LargeHttpHeaders(longForm ? 3_000 : 400));
+        crowds.put("http-consumers", longForm ? new HttpConsumers(50_000, 2_000) : new HttpConsumers(100, 100));
         return crowds;
     }
 }

@@ -17,6 +17,7 @@ import org.apache.kafka.common.protocol.ObjectSerializationCache;
 
 /** A blocking socket that speaks Kafka's frames, also wrong ones. */
 public final class WireClient implements AutoCloseable {
+    private static final String CLIENT_ID = "wire-client";
     private static final int READ_TIMEOUT_MS = (int) Await.PATIENCE.toMillis();
 
     private final Socket socket;
@@ -45,19 +46,27 @@ public final class WireClient implements AutoCloseable {
 
     /** A whole frame, length included. */
     public static byte[] frame(ApiKeys key, int version, int correlationId, ApiMessage body) {
+        return frame(key, version, correlationId, CLIENT_ID, body);
+    }
+
+    public static byte[] frame(ApiKeys key, int version, int correlationId, String clientId, ApiMessage body) {
         ObjectSerializationCache cache = new ObjectSerializationCache();
         ByteBuffer bytes = ByteBuffer.allocate(body.size(cache, (short) version));
         body.write(new ByteBufferAccessor(bytes), cache, (short) version);
-        return frame(key, version, correlationId, bytes.array());
+        return frame(key, version, correlationId, clientId, bytes.array());
     }
 
     /** A whole frame around the bytes of a body. */
     public static byte[] frame(ApiKeys key, int version, int correlationId, byte[] body) {
+        return frame(key, version, correlationId, CLIENT_ID, body);
+    }
+
+    private static byte[] frame(ApiKeys key, int version, int correlationId, String clientId, byte[] body) {
         RequestHeaderData header = new RequestHeaderData()
                 .setRequestApiKey(key.id)
                 .setRequestApiVersion((short) version)
                 .setCorrelationId(correlationId)
-                .setClientId("wire-client");
+                .setClientId(clientId);
         short headerVersion = key.requestHeaderVersion((short) version);
         ObjectSerializationCache cache = new ObjectSerializationCache();
         int sizeBytes = header.size(cache, headerVersion) + body.length;
