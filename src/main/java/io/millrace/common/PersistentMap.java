@@ -10,6 +10,8 @@ import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.ToLongBiFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -116,37 +118,48 @@ public final class PersistentMap<K, V> extends AbstractMap<K, V> {
      * proportional to the difference.
      */
     public long weightSince(PersistentMap<K, V> before, ToLongBiFunction<K, V> weight) {
-        return weightBetween(before.root, root, weight);
+        long[] sum = {0};
+        compare(
+                before.root,
+                root,
+                (key, value) -> sum[0] -= weight.applyAsLong(key, value),
+                (key, value) -> sum[0] += weight.applyAsLong(key, value));
+        return sum[0];
     }
 
-    private long weightBetween(@Nullable Object before, @Nullable Object after, ToLongBiFunction<K, V> weight) {
+    /**
+     * Reports the values that only {@code before} has as removed, and those that only this map has as added. A replaced value is reported as both,
+     * and so may be an unchanged value next to a change in the trie. Skips what the two maps share, so the cost follows what differs.
+     */
+    public void forEachChangeSince(PersistentMap<K, V> before, Consumer<V> removed, Consumer<V> added) {
+        compare(before.root, root, (key, value) -> removed.accept(value), (key, value) -> added.accept(value));
+    }
+
+    private void compare(
+            @Nullable Object before, @Nullable Object after, BiConsumer<K, V> removed, BiConsumer<K, V> added) {
         if (before == after) {
-            return 0;
+            return;
         }
         if (!(before instanceof Node older && after instanceof Node newer)) {
-            return weightOf(after, weight) - weightOf(before, weight);
+            visit(before, removed);
+            visit(after, added);
+            return;
         }
-        long sum = 0;
         for (int bits = older.bitmap | newer.bitmap; bits != 0; bits &= bits - 1) {
             int bit = Integer.lowestOneBit(bits);
-            sum += weightBetween(older.slot(bit), newer.slot(bit), weight);
+            compare(older.slot(bit), newer.slot(bit), removed, added);
         }
-        return sum;
     }
 
     @SuppressWarnings("unchecked") // as in get
-    private long weightOf(@Nullable Object part, ToLongBiFunction<K, V> weight) {
-        if (part == null) {
-            return 0;
-        }
+    private void visit(@Nullable Object part, BiConsumer<K, V> visitor) {
         if (part instanceof Map.Entry<?, ?> entry) {
-            return weight.applyAsLong((K) entry.getKey(), (V) entry.getValue());
+            visitor.accept((K) entry.getKey(), (V) entry.getValue());
+        } else if (part != null) {
+            for (Object child : part instanceof Node node ? node.slots : ((Bucket) part).entries) {
+                visit(child, visitor);
+            }
         }
-        long sum = 0;
-        for (Object child : part instanceof Node node ? node.slots : ((Bucket) part).entries) {
-            sum += weightOf(child, weight);
-        }
-        return sum;
     }
 
     private static Node insert(Node node, int shift, Bucket added) {

@@ -3,9 +3,11 @@ package io.millrace.partition;
 import io.millrace.cluster.ClusterImage;
 import io.millrace.cluster.PartitionRegistration;
 import io.millrace.cluster.TopicRegistration;
+import io.millrace.common.PersistentMap;
 import io.millrace.common.TopicId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The difference between two metadata images, as it affects hosted partitions. Immutable.
@@ -19,16 +21,21 @@ public record ImageDiff(List<TopicId> removed, List<TopicRegistration> changed) 
         boolean allConfigsChanged = !previous.dynamicConfigs()
                 .brokers()
                 .equals(current.dynamicConfigs().brokers());
-        List<TopicId> removed = previous.topicsById().keySet().stream()
-                .filter(id -> !current.topicsById().containsKey(id))
-                .toList();
-        List<TopicRegistration> changed = new ArrayList<>();
-        for (TopicRegistration topic : current.topicsById().values()) {
-            if (allConfigsChanged || !topic.equals(previous.topicsById().get(topic.id()))) {
-                changed.add(topic);
-            }
-        }
-        return new ImageDiff(removed, List.copyOf(changed));
+        Map<TopicId, TopicRegistration> before = previous.topicsById();
+        Map<TopicId, TopicRegistration> after = current.topicsById();
+        List<TopicRegistration> older = new ArrayList<>();
+        List<TopicRegistration> newer = new ArrayList<>();
+        PersistentMap.copyOf(after).forEachChangeSince(PersistentMap.copyOf(before), older::add, newer::add);
+        return new ImageDiff(
+                older.stream()
+                        .map(TopicRegistration::id)
+                        .filter(id -> !after.containsKey(id))
+                        .toList(),
+                allConfigsChanged
+                        ? List.copyOf(after.values())
+                        : newer.stream()
+                                .filter(topic -> !topic.equals(before.get(topic.id())))
+                                .toList());
     }
 
     /** Returns the partitions of a topic that have a replica on a broker. */

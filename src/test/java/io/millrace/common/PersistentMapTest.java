@@ -2,9 +2,13 @@ package io.millrace.common;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Test;
@@ -69,5 +73,27 @@ class PersistentMapTest {
         assertThat(total)
                 .isEqualTo(map.values().stream().mapToLong(value -> value).sum());
         assertThat(weighed[0]).isLessThan(3 * 50_000);
+    }
+
+    @Test
+    void reportedChangesTurnTheOlderValuesIntoTheNewerOnes() {
+        Random random = new Random(7);
+        PersistentMap<Integer, Integer> map = PersistentMap.empty();
+        Set<Integer> values = new HashSet<>();
+        for (int step = 0; step < 20_000; step++) {
+            int key = random.nextInt(5_000) * 31;
+            PersistentMap<Integer, Integer> next = random.nextInt(4) == 0 ? map.without(key) : map.with(key, step);
+            List<Integer> removed = new ArrayList<>();
+            List<Integer> added = new ArrayList<>();
+
+            next.forEachChangeSince(map, removed::add, added::add);
+
+            assertThat(removed.size() + added.size()).isLessThanOrEqualTo(4);
+            removed.forEach(value -> assertThat(values.remove(value)).isTrue());
+            values.addAll(added);
+            map = next;
+        }
+
+        assertThat(values).isEqualTo(new HashSet<>(map.values()));
     }
 }

@@ -12,6 +12,7 @@ import io.millrace.cluster.MetadataChange.TopicDeleted;
 import io.millrace.cluster.TopicRegistration;
 import io.millrace.cluster.controller.placement.PartitionAdmission;
 import io.millrace.cluster.controller.placement.PartitionFootprint;
+import io.millrace.cluster.controller.placement.ReplicaLoad;
 import io.millrace.common.Outcome;
 import io.millrace.common.Refusal.Reason;
 import io.millrace.common.TopicId;
@@ -41,6 +42,7 @@ public final class Controller {
 
     private final BrokerConfig startup;
     private final HeapAccount partitionHeap;
+    private final ReplicaLoad replicaLoad = new ReplicaLoad();
     private final TopicDecisions topics;
     private final ConfigDecisions configs;
 
@@ -185,7 +187,7 @@ public final class Controller {
     }
 
     private PartitionAdmission admission(ClusterState state) {
-        return new PartitionAdmission(partitionHeap, startup.nodeId(), state.image());
+        return new PartitionAdmission(partitionHeap, startup.nodeId(), state.image(), replicaLoad);
     }
 
     /** Also rejects the commands of one request whose new replicas do not fit the brokers' heaps. */

@@ -15,6 +15,7 @@ import io.millrace.cluster.MirrorTopic;
 import io.millrace.cluster.TopicNames;
 import io.millrace.cluster.TopicRegistration;
 import io.millrace.cluster.controller.placement.PartitionAdmission;
+import io.millrace.cluster.controller.placement.ReplicaLoad;
 import io.millrace.cluster.controller.placement.ReplicaPlacement;
 import io.millrace.common.Outcome;
 import io.millrace.common.Refusal.Reason;
@@ -202,7 +203,7 @@ public final class MirrorDecisions {
         ClusterState current = state;
         List<MetadataChange> changes = new ArrayList<>();
         List<Outcome<String>> reply = new ArrayList<>();
-        PartitionAdmission admission = new PartitionAdmission(partitionHeap, nodeId, state.image());
+        PartitionAdmission admission = new PartitionAdmission(partitionHeap, nodeId, state.image(), new ReplicaLoad());
         for (SourceTopic topic : topics) {
             Outcome<List<MetadataChange>> decided =
                     admission.admit(current.image(), mirror(current.image(), link, topic, existing), made -> made);

@@ -2,7 +2,6 @@ package io.millrace.cluster.controller.placement;
 
 import static io.millrace.cluster.controller.placement.PartitionFootprint.PARTITION_BYTES;
 import static io.millrace.cluster.controller.placement.PartitionFootprint.REPLICA_BYTES;
-import static io.millrace.cluster.controller.placement.PartitionFootprint.TOPIC_BYTES;
 
 import io.millrace.cluster.ClusterImage;
 import io.millrace.cluster.InternalTopics;
@@ -15,9 +14,7 @@ import io.millrace.cluster.TopicRegistration;
 import io.millrace.common.Outcome;
 import io.millrace.common.Refusal;
 import io.millrace.common.memory.HeapAccount;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -31,48 +28,21 @@ public final class PartitionAdmission {
     private final HeapAccount account;
     private final int nodeId;
     private final ClusterImage start;
-    private final Load load = new Load();
-    private boolean counted;
-    private long ownBytesAtStart;
-
-    /** Bytes on every broker, and replicas by broker. */
-    private static final class Load {
-        private final Map<Integer, Integer> replicas = new HashMap<>();
-        private long sharedBytes;
-
-        void addTopic(TopicRegistration topic) {
-            sharedBytes += TOPIC_BYTES;
-            addPartitions(topic.partitions());
-        }
-
-        void addPartitions(List<PartitionRegistration> partitions) {
-            sharedBytes += PARTITION_BYTES * partitions.size();
-            partitions.forEach(partition -> partition.replicas().forEach(node -> addReplicas(node, 1)));
-        }
-
-        void addReplicas(int node, int count) {
-            replicas.merge(node, count, Integer::sum);
-        }
-
-        int replicasOn(int node) {
-            return replicas.getOrDefault(node, 0);
-        }
-
-        long bytesOn(int node) {
-            return sharedBytes + REPLICA_BYTES * replicasOn(node);
-        }
-    }
+    private final ReplicaLoad existing;
+    private final ReplicaLoad admitted = new ReplicaLoad();
 
     /**
      * Starts a request.
      *
      * @param account of the broker that decides, which has the ID {@code nodeId}
      * @param start the image before the request
+     * @param existing the counts of an earlier request, which are brought up to date, or new ones
      */
-    public PartitionAdmission(HeapAccount account, int nodeId, ClusterImage start) {
+    public PartitionAdmission(HeapAccount account, int nodeId, ClusterImage start, ReplicaLoad existing) {
         this.nodeId = nodeId;
         this.account = account;
         this.start = start;
+        this.existing = existing;
     }
 
     /** Passes on a decision that is rejected already or whose changes to {@code image} fit, and rejects any other. */
@@ -83,20 +53,16 @@ public final class PartitionAdmission {
     }
 
     private Optional<String> rejection(ClusterImage image, List<MetadataChange> changes) {
-        Load added = new Load();
+        ReplicaLoad added = new ReplicaLoad();
         Optional<String> topic = Optional.empty();
         for (MetadataChange change : changes) {
             Optional<String> name = count(image, change, added);
             topic = topic.or(() -> name);
         }
-        if (topic.isEmpty() || added.replicas.isEmpty()) {
+        if (topic.isEmpty() || added.isEmpty()) {
             return Optional.empty();
         }
-        if (!counted) {
-            start.topicsById().values().forEach(load::addTopic);
-            ownBytesAtStart = load.bytesOn(nodeId);
-            counted = true;
-        }
+        existing.moveTo(start);
         boolean internal = InternalTopics.contains(topic.get()) || InternalTopics.isReplayed(topic.get());
         for (int node : image.brokers().keySet()) {
             if (!internal && added.bytesOn(node) > 0 && !fits(node, added)) {
@@ -106,32 +72,32 @@ public final class PartitionAdmission {
                                         added.replicasOn(node),
                                         topic.get(),
                                         node,
-                                        load.replicasOn(node),
+                                        existing.replicasOn(node) + admitted.replicasOn(node),
                                         (REPLICA_BYTES + PARTITION_BYTES) >> 10)));
             }
         }
-        load.sharedBytes += added.sharedBytes;
-        added.replicas.forEach(load::addReplicas);
+        admitted.addAll(added);
         return Optional.empty();
     }
 
-    private boolean fits(int node, Load added) {
-        long bytes = load.bytesOn(node) + added.bytesOn(node);
+    private boolean fits(int node, ReplicaLoad added) {
+        long newBytes = admitted.bytesOn(node) + added.bytesOn(node);
+        long bytes = existing.bytesOn(node) + newBytes;
         if (added.replicasOn(node) == 0) {
             // A full broker still takes metadata, within a margin, so that brokers added to the cluster can be used.
             return bytes <= account.limitBytes() + account.limitBytes() / 10;
         }
-        return bytes <= account.limitBytes() && (node != nodeId || account.admits(bytes - ownBytesAtStart));
+        return bytes <= account.limitBytes() && (node != nodeId || account.admits(newBytes));
     }
 
     /** Adds what a change creates, and returns the name of its topic. */
-    private static Optional<String> count(ClusterImage image, MetadataChange change, Load added) {
+    private static Optional<String> count(ClusterImage image, MetadataChange change, ReplicaLoad added) {
         if (change instanceof TopicCreated created) {
-            added.addTopic(created.topic());
+            added.addTopic(created.topic(), 1);
             return Optional.of(created.topic().name());
         }
         if (change instanceof PartitionsAdded more) {
-            added.addPartitions(more.partitions());
+            added.addPartitions(more.partitions(), 1);
             return image.topic(more.topicId()).map(TopicRegistration::name);
         }
         if (change instanceof PartitionChanged changed) {
