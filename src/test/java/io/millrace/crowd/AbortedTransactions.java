@@ -19,7 +19,7 @@ import org.apache.kafka.common.TopicPartition;
 final class AbortedTransactions implements Crowd {
     private static final String TOPIC = "aborted";
     private static final int PARTITIONS = 200;
-    private static final int PRODUCERS = 8;
+    private static final int PRODUCERS = 50;
 
     private final int transactions;
 

@@ -26,7 +26,7 @@ final class Crowds {
                 "transactional-ids",
                 longForm ? new TransactionalIds(1_000_000, 30_000) : new TransactionalIds(2_000, 2_000));
         crowds.put("share-groups", longForm ? new ShareGroups(20_000, 200) : new ShareGroups(40, 40));
-        crowds.put("aborted-transactions", new AbortedTransactions(longForm ? 5_000 : 80));
+        crowds.put("aborted-transactions", new AbortedTransactions(longForm ? 5_000 : 100));
         crowds.put("producers", new ShortLivedProducers(longForm ? 25_000 : 1_500));
         crowds.put("busy-partitions", longForm ? new BusyPartitions(5_000, 20) : new BusyPartitions(500, 5));
         crowds.put("topics", longForm ? new ManyTopics(100_000, 5_000, 1) : new ManyTopics(100, 100, 1));
