@@ -4,16 +4,16 @@ import io.millrace.store.BackupIndex;
 import io.millrace.store.LogBackup;
 import java.util.List;
 
-/** Where the bucket has the records of a compacted partition. Immutable. */
+/** The location of a compacted partition's backup in the bucket. Immutable. */
 public sealed interface Backup {
     int leaderEpoch();
 
-    /** Exclusive; 0 without records. */
+    /** Returns the end offset, exclusive, or 0 if there are no records. */
     long endOffset();
 
     long sizeBytes();
 
-    /** In the bundles of a node. */
+    /** A backup in a broker's bundles. */
     record Bundled(int nodeId, BackupIndex.Entry entry) implements Backup {
         @Override
         public int leaderEpoch() {
@@ -31,7 +31,7 @@ public sealed interface Backup {
         }
     }
 
-    /** In objects of its own, as versions without bundles write it. */
+    /** A backup in per-partition objects, as written by versions without bundle support. */
     record Pieces(int leaderEpoch, String folder, List<LogBackup.Piece> pieces) implements Backup {
         @Override
         public long endOffset() {

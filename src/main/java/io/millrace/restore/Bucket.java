@@ -24,7 +24,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** What a cluster has in the object store, read one thing after the other. Confined to a thread that may wait. */
+/**
+ * Synchronous, sequential read access to a cluster's objects in remote storage. Confined to a thread that may block.
+ */
 final class Bucket {
     private static final int MOST_BYTES = 1 << 30;
 
@@ -40,12 +42,12 @@ final class Bucket {
         return names;
     }
 
-    /** The clusters that have something in the store. */
+    /** Returns the IDs of the clusters that have objects in the bucket. */
     static List<String> clusters(ObjectStore store, String prefix) throws IOException {
         return await(store.folders(prefix));
     }
 
-    /** The object with the last name in a folder; empty for an empty folder. */
+    /** Returns the object that sorts last under a prefix, if any. */
     Optional<Listed> last(String folder) throws IOException {
         List<Listed> all = new ArrayList<>();
         pages(folder, page -> all.addAll(page.objects()));
@@ -67,7 +69,7 @@ final class Bucket {
                 + ". Restore the original object, or delete it and restore the remaining data with --allow-missing.");
     }
 
-    /** The last name that ends as wanted in each folder below one. */
+    /** Returns, for each folder under a prefix, the last object name with the given suffix. */
     Map<String, String> newest(String folder, String ending) throws IOException {
         Map<String, String> newest = new TreeMap<>();
         pages(
@@ -85,7 +87,7 @@ final class Bucket {
         return newest;
     }
 
-    /** The age of the youngest object in a folder, by the store's own clock. */
+    /** Returns the age of the newest object under a prefix, by the object store's clock. */
     Optional<Duration> youngest(String folder) throws IOException {
         Duration[] youngest = new Duration[1];
         pages(
@@ -99,7 +101,7 @@ final class Bucket {
         return Optional.ofNullable(youngest[0]);
     }
 
-    /** Of a store that does not tell, everything may be new. */
+    /** An object without a valid modification time is assumed to be new. */
     private static Duration age(Listed object, Page page) {
         try {
             Instant now = ZonedDateTime.parse(page.now(), DateTimeFormatter.RFC_1123_DATE_TIME)

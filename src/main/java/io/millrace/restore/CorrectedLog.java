@@ -10,7 +10,10 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 
-/** A log whose records speak of other logs, of which less may come back. Confined to one thread. */
+/**
+ * Applies a {@link Correction} to a log whose records refer to offsets in other logs, which may be restored only
+ * partially. Confined to one thread.
+ */
 final class CorrectedLog {
     private final String topic;
     private final Correction correction;
@@ -22,7 +25,7 @@ final class CorrectedLog {
         this.correction = correction;
     }
 
-    /** Empty where the records of a log speak of no other. */
+    /** Returns empty if the log does not refer to other logs. */
     static Optional<CorrectedLog> of(ReplicaPlan log, Restore restore) {
         String topic = log.partition().topic();
         return switch (topic) {
@@ -34,7 +37,7 @@ final class CorrectedLog {
         };
     }
 
-    /** Takes the next batches of the log in. */
+    /** Consumes the next batches of the log. */
     void read(byte[] batches) throws IOException {
         ByteBuffer bytes = ByteBuffer.wrap(batches);
         RecordBatch batch = new RecordBatch();
@@ -58,7 +61,7 @@ final class CorrectedLog {
         }
     }
 
-    /** The batch that belongs behind everything that was read; empty where all of it is right. */
+    /** Returns the batch to append after all records read, or empty if no correction is needed. */
     Optional<byte[]> correction() {
         RecordBatchBuilder batch =
                 RecordBatchBuilder.plain().baseOffset(nextOffset).leaderEpoch(leaderEpoch);

@@ -5,11 +5,14 @@ import io.millrace.record.RecordBatchBuilder;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** Learns from the records of a log that comes back what is wrong in them by now, and says the right behind them. Confined to one thread. */
+/**
+ * Scans a restored log for state that the restore has invalidated, and appends records that correct it. Confined to one
+ * thread.
+ */
 interface Correction {
-    /** Takes the next record in. */
+    /** Consumes the next record. */
     void take(RecordBatch batch, ByteBuffer key, @Nullable ByteBuffer value);
 
-    /** Adds what belongs behind all records; nothing where they are right. Every node adds the same after the same records. */
+    /** Adds the correcting records, if any. Deterministic: every broker adds the same records for the same input. */
     void addTo(RecordBatchBuilder batch);
 }

@@ -19,18 +19,18 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes positions of groups back to the end of what comes back. A group would pass over the first records that are written again otherwise,
- * unless its clients compare terms. Confined to one thread.
+ * Rewinds committed offsets that are beyond the restored log end offset. Otherwise a group would skip the first new
+ * records, unless its consumers validate leader epochs. Confined to one thread.
  */
 final class PositionCut implements Correction {
-    /** Without a term, as of a log that has none of the records before the position. */
+    /** No leader epoch, as for a log that has no records before the committed offset. */
     private static final int NO_EPOCH = -1;
 
     private final GroupEventCodec codec = new GroupEventCodec();
     private final Map<TopicPartition, Long> ends;
     private final Map<Place, OffsetCommitted> positions = new TreeMap<>(Place.ORDER);
 
-    /** Commits in transactions that have not ended yet, by producer. */
+    /** Offset commits of open transactions, by producer ID. */
     private final Map<Long, List<OffsetCommitted>> open = new HashMap<>();
 
     private record Place(String group, TopicPartition partition) {
@@ -40,9 +40,9 @@ final class PositionCut implements Correction {
     }
 
     /**
-     * Begins with nothing read.
+     * Creates a correction that has read no records.
      *
-     * @param ends of all partitions as they come back, exclusive
+     * @param ends the restored log end offsets of all partitions
      */
     PositionCut(Map<TopicPartition, Long> ends) {
         this.ends = ends;

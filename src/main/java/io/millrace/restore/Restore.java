@@ -12,14 +12,14 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * What the directories of one node will hold. Immutable.
+ * The plan for restoring one broker's log directories. Immutable.
  *
- * @param state the metadata with which all nodes begin
- * @param copiedAt when it was copied to the store, as the store says it
- * @param logs of all replicas on the node
- * @param ends of all partitions of the cluster as they come back, exclusive
- * @param scarce compacted topics of which a majority of the nodes may have no replica of some partition
- * @param missing a line for each range of records that the bucket should have and has not, in any partition of the cluster
+ * @param state the metadata with which all brokers start
+ * @param copiedAt when the metadata was backed up, as reported by the object store
+ * @param logs the plans of all replicas on the broker
+ * @param ends the restored log end offsets of all partitions in the cluster
+ * @param scarce compacted topics with a partition that has replicas on only a minority of the brokers
+ * @param missing a line for each range of records that is missing from the bucket, across all partitions of the cluster
  */
 public record Restore(
         ClusterState state,
@@ -36,20 +36,20 @@ public record Restore(
         missing = List.copyOf(missing);
     }
 
-    /** Where the records of a replica come from; the better first. */
+    /** The source of a replica's records, in order of preference. */
     public enum Source {
-        /** They stay in the store, and are read from there. */
+        /** The records stay in remote storage and are read from there. */
         STORE,
-        /** They are copied to the disk. */
+        /** The records are downloaded from a backup to local disk. */
         COPY,
-        /** There are none. */
+        /** No records can be restored. */
         NOWHERE
     }
 
-    /** A replica of the node. */
+    /** The plan for one replica on the broker. */
     public record ReplicaPlan(TopicPartition partition, TopicId topicId, Source source, Optional<Backup> backup) {}
 
-    /** Names of the topics whose best partitions come from there. */
+    /** Returns the names of the topics whose most preferred source, across their partitions, is the given one. */
     public List<String> topics(Source wanted) {
         Map<String, Source> sources = new TreeMap<>();
         for (ReplicaPlan log : logs) {
@@ -65,7 +65,7 @@ public record Restore(
         return topics;
     }
 
-    /** {@link #ends} by the ids of topics. */
+    /** Returns {@link #ends} keyed by topic ID. */
     Map<TierKey, Long> endsById() {
         Map<TierKey, Long> byId = new HashMap<>();
         ends.forEach((partition, end) -> state.image()
@@ -74,7 +74,7 @@ public record Restore(
         return byId;
     }
 
-    /** What is copied to the disk. */
+    /** Returns the number of bytes to download. */
     public long copiedBytes() {
         return logs.stream()
                 .mapToLong(log -> log.backup().map(Backup::sizeBytes).orElse(0L))

@@ -33,17 +33,20 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
- * Decides what a node gets of a cluster whose disks are lost. Every node that asks decides the same about the metadata, since nobody writes to
- * the store meanwhile: so all begin with one history. Confined to one thread.
+ * Plans the restore of one broker of a cluster that has lost its disks. Nothing writes to the bucket during a restore,
+ * so every broker derives the same metadata and all start with an identical metadata log. Confined to one thread.
  */
 final class RestorePlanner {
-    /** Nodes that run write to the store each minute. */
+    /** Running brokers write a heartbeat to the bucket every minute. */
     private static final Duration SILENT = Duration.ofMinutes(3);
 
-    /** More than a cluster gives to producers between two copies of its metadata: logs know those, and must not take new ones for them. */
+    /**
+     * Producer IDs to skip: more than a cluster allocates between two metadata backups. Those IDs may appear in the
+     * logs and must not be reused.
+     */
     private static final long PRODUCER_IDS = 10_000_000;
 
-    /** Topics by which a cluster is recognized. */
+    /** The number of topic names in a cluster's summary. */
     private static final int NAMED = 3;
 
     private final Bucket bucket;
@@ -52,7 +55,10 @@ final class RestorePlanner {
         this.bucket = bucket;
     }
 
-    /** By what a person knows a cluster: when it was last copied, and some of its topics. */
+    /**
+     * Returns a summary that helps an operator identify the cluster: the time of its last backup and some of its
+     * topics.
+     */
     String summary() throws IOException {
         Optional<Listed> copy = bucket.last(bucket.names().metadata());
         if (copy.isEmpty()) {
@@ -110,7 +116,7 @@ final class RestorePlanner {
                             "all offsets: no backup exists (a new partition has no backup until remote.backup.interval.ms"
                                     + " has passed)");
                 }
-                // Leader epochs continue above every one that has left something in the bucket.
+                // New leader epochs start above every epoch that appears in the bucket.
                 int lastEpoch = Math.max(
                         Math.max(partition.leaderEpoch(), ObjectNames.termOf(manifest)),
                         backup.map(Backup::leaderEpoch).orElse(-1));
@@ -132,7 +138,7 @@ final class RestorePlanner {
         return new Restore(found.apply(changes), nodeId, copy.modified(), logs, ends, List.copyOf(scarce), missing);
     }
 
-    /** All replicas begin with the same records, so that each may lead. */
+    /** All replicas start with the same records, so all are in the ISR. */
     private static PartitionRegistration anew(PartitionRegistration partition, int lastEpoch) {
         return partition.behindEpoch(lastEpoch).withIsr(partition.replicas());
     }
@@ -149,7 +155,10 @@ final class RestorePlanner {
         }
     }
 
-    /** The tiered records of a partition, by the newest manifest in the bucket; reports what the metadata or that manifest name in vain. */
+    /**
+     * Derives a partition's remote log from the newest manifest in the bucket. Reports missing objects that the
+     * metadata or the manifest references.
+     */
     private Optional<TierMark> tier(
             TopicRegistration topic, TierKey key, String manifest, Optional<TierMark> known, Consumer<String> losses)
             throws IOException {

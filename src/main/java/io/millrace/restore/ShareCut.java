@@ -18,8 +18,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes share groups forget what they have settled behind the end of what comes back: other records will stand there. Confined to one
- * thread.
+ * Resets share group state beyond the restored log end offset, because new records will reuse those offsets. Confined
+ * to one thread.
  */
 final class ShareCut implements Correction {
     private final ShareEventCodec codec = new ShareEventCodec();
@@ -31,10 +31,10 @@ final class ShareCut implements Correction {
     private long lastTimestampMs = RecordBatch.NO_TIMESTAMP;
 
     /**
-     * How far a group has come in a partition.
+     * A share group's progress in a partition.
      *
-     * @param number of the last snapshot
-     * @param last offset of which something is known
+     * @param number the number of the last snapshot
+     * @param last the highest offset that has stored state
      */
     private record Reach(int number, int leaderEpoch, long startOffset, long last) {
         Reach with(int epoch, long start, List<StoredRun> runs) {
@@ -45,9 +45,9 @@ final class ShareCut implements Correction {
     }
 
     /**
-     * Begins with nothing read.
+     * Creates a correction that has read no records.
      *
-     * @param ends of all partitions as they come back, exclusive
+     * @param ends the restored log end offsets of all partitions
      */
     ShareCut(Map<TierKey, Long> ends) {
         this.ends = ends;

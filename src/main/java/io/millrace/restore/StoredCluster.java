@@ -18,16 +18,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** A cluster as the object store has it, from which its nodes are made again. Confined to one thread, which waits for the store. */
+/**
+ * A cluster's data in remote storage, from which its brokers are restored. Confined to one thread, which blocks on
+ * requests.
+ */
 public final class StoredCluster implements AutoCloseable {
     private final Vertx vertx = Vertx.vertx();
     private final ObjectStore store;
     private final RemoteStoreConfig config;
 
-    /** Those that the last plan was made from. */
+    /** The backups on which the last plan is based. */
     private Optional<StoredBackups> backups = Optional.empty();
 
-    /** Makes the way to the store; nothing is asked of it yet. */
+    /** Creates the S3 client without sending any requests. */
     public StoredCluster(RemoteStoreConfig config, Map<String, String> environment, Clock clock) throws IOException {
         this.config = config;
         try {
@@ -38,16 +41,16 @@ public final class StoredCluster implements AutoCloseable {
         }
     }
 
-    /** Where the objects are, for people. */
+    /** Returns the bucket address for display. */
     public String address() {
         return store.address().toString();
     }
 
     /**
-     * Finds out what one of its nodes gets; nothing is changed.
+     * Plans the restore of one broker without changing anything.
      *
-     * @param clusterId empty where the store has one cluster only
-     * @throws IOException with a sentence for a person
+     * @param clusterId may be empty if the bucket holds only one cluster
+     * @throws IOException with a user-facing message
      */
     public Restore plan(String clusterId, int nodeId) throws IOException {
         String id = clusterId.isEmpty() ? onlyOne() : clusterId;
@@ -81,9 +84,10 @@ public final class StoredCluster implements AutoCloseable {
     }
 
     /**
-     * Fills the directories of a node by the last plan, and verifies the logs. The metadata log comes last; without it the node does not start.
+     * Writes the broker's log directories according to the last plan, and verifies the logs. The metadata log is
+     * written last; the broker does not start without it.
      *
-     * @param allowDefects whether logs that fail the verification are kept
+     * @param allowDefects whether to keep logs that fail verification
      * @return a line for each such log
      */
     public List<String> carryOut(Restore restore, List<Path> logDirs, boolean allowDefects) throws IOException {

@@ -15,13 +15,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Finds out what of a tiered partition is in the store. The metadata may be a minute older than the lists, and what it names be gone; the
- * last list of a partition names what is there, whether the cluster has heard of it or not. Stateless.
+ * Determines the extent of a tiered partition's remote log. The metadata backup may be a minute older than the
+ * manifests and reference deleted objects. The newest manifest references only existing objects, whether or not it was
+ * committed. Stateless.
  */
 final class StoredTier {
     private StoredTier() {}
 
-    /** The mark that speaks of the last list. */
+    /** Returns the {@link TierMark} for the newest manifest. */
     static TierMark of(Bucket bucket, String folder, String list, Optional<TierMark> known) throws IOException {
         if (known.filter(mark -> ObjectNames.manifest(mark).equals(list)).isPresent()) {
             return known.get();
@@ -76,7 +77,7 @@ final class StoredTier {
         SegmentTail.Chunk chunk = tail.chunks().get(tail.chunks().size() - 1);
         ByteBuffer bytes = ByteBuffer.wrap(bucket.read(key, chunk.position(), chunk.sizeBytes()));
         if (!ObjectSums.holds(chunk.crc(), bytes.array(), bytes.limit())) {
-            return segment.term(); // No record of it is younger; whoever reads them is told of the damage.
+            return segment.term(); // An upper bound. Readers will report the corruption.
         }
         RecordBatch batch = new RecordBatch();
         int epoch = segment.firstEpoch();

@@ -1,7 +1,7 @@
 /**
- * Brings a cluster back whose disks are lost: reads what the nodes kept in the object store, and makes of it the directories of a node that
- * was stopped. May use tiering, tiering.backup, store, store.s3, storage.directory, cluster, cluster.journal, coordinator.group.event,
- * coordinator.share, record, config and common.
+ * Disaster recovery for a cluster that has lost its disks. Reads the brokers' data from remote storage and rebuilds log
+ * directories that look like those of a stopped broker. May use tiering, tiering.backup, store, store.s3,
+ * storage.directory, cluster, cluster.journal, coordinator.group.event, coordinator.share, record, config and common.
  */
 @NullMarked
 package io.millrace.restore;

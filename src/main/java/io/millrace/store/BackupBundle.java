@@ -5,15 +5,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Record batches of many partitions in one object, so that the number of requests follows the bytes and not the number of partitions. Immutable by
- * agreement.
+ * Record batches of many partitions in one object, so that the request count scales with bytes rather than partitions.
+ * Effectively immutable.
  *
  * <pre>
  *   "MRTU", version 1
  *   sequence 8, count 4, slices: topic id 16, partition 4, base offset 8, end offset 8, size 4, batches
  * </pre>
  *
- * @param sequence grows with each object that a node writes
+ * @param sequence increases with each object that a broker writes
  */
 public record BackupBundle(long sequence, List<Slice> slices) {
     private static final String MAGIC = "MRTU";
@@ -45,7 +45,7 @@ public record BackupBundle(long sequence, List<Slice> slices) {
         });
     }
 
-    /** Reads what {@link #toBytes} wrote. */
+    /** Parses the output of {@link #toBytes}. */
     public static BackupBundle of(byte[] bytes) throws UnreadableObjectException {
         return FramedBytes.read(MAGIC, VERSION, bytes, in -> {
             long sequence = in.readLong();

@@ -33,7 +33,7 @@ public record BackupIndex(List<Bundle> bundles, Map<TierKey, Entry> entries) {
         entries = Map.copyOf(entries);
     }
 
-    /** The object of a bundle. */
+    /** Identifies a bundle object. */
     public record Bundle(long sequence, long random, int sizeBytes) {}
 
     /**
@@ -51,7 +51,7 @@ public record BackupIndex(List<Bundle> bundles, Map<TierKey, Entry> entries) {
             return bundle >= firstBundle && bundle <= lastBundle;
         }
 
-        /** This entry with one more slice at its end. */
+        /** Returns this entry with the slice appended. */
         public Entry with(long bundle, BackupBundle.Slice slice) {
             return new Entry(
                     leaderEpoch,
@@ -83,7 +83,7 @@ public record BackupIndex(List<Bundle> bundles, Map<TierKey, Entry> entries) {
         });
     }
 
-    /** Reads what {@link #toBytes} wrote. */
+    /** Parses the output of {@link #toBytes}. */
     public static BackupIndex of(byte[] bytes) throws UnreadableObjectException {
         return FramedBytes.read(MAGIC, VERSION, bytes, in -> {
             List<Bundle> bundles = new ArrayList<>();

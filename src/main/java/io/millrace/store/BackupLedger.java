@@ -15,11 +15,12 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * What one node has backed up, and from which offset each partition continues. Pure; owned by one context.
+ * Tracks what one broker has backed up and the offset at which each partition continues. Performs no I/O; confined to
+ * one context.
  *
- * <p>A backup starts as a full copy of the log and is then extended. It replaces the partition's entry only once it has reached the end that the log
- * had at its start. An entry stays after this node has lost the leadership, until it is {@link #drop dropped}. A bundle stays while an entry or an
- * unfinished copy covers it.
+ * <p>A backup starts as a full copy of the log and is then extended. It replaces the partition's entry only once it has
+ * reached the log end offset at which it started. An entry outlives this broker's leadership until it is {@link #drop
+ * dropped}. A bundle is retained while an entry or an unfinished copy covers it.
  */
 public final class BackupLedger {
     private final Map<TierKey, Entry> entries;
@@ -64,7 +65,7 @@ public final class BackupLedger {
         advance(key, copy.nextOffset, endOffset, nowMs);
     }
 
-    /** Ends the backups of the partitions that are not wanted; their entries stay. */
+    /** Stops the backups of all other partitions. Their entries are kept. */
     public void continueOnly(Set<TierKey> wanted) {
         copies.keySet().retainAll(wanted);
     }

@@ -11,13 +11,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * The frame of everything but records that is written to the store, so that later versions know it and damage is found. Stateless.
+ * The envelope of all non-record data in remote storage. It lets later versions recognize the format and detects
+ * corruption. Stateless.
  *
  * <pre>
- *   magic 4, version 1, content, CRC32C of all before it 4
+ *   magic 4, version 1, content, CRC32C of all preceding bytes 4
  * </pre>
  *
- * <p>Fields are added at the end of a content only; a version that cannot read what another wrote has a higher number.
+ * <p>New fields are only appended to the content. An incompatible change increments the version.
  */
 final class FramedBytes {
     private static final int HEAD_BYTES = 5;
@@ -25,12 +26,12 @@ final class FramedBytes {
 
     private FramedBytes() {}
 
-    /** Writes a content. */
+    /** Serializes the content. */
     interface Writer {
         void write(DataOutputStream out) throws IOException;
     }
 
-    /** Reads a content. */
+    /** Deserializes the content. */
     interface Reader<T> {
         T read(DataInputStream in) throws IOException;
     }

@@ -5,16 +5,16 @@ import java.util.List;
 import java.util.OptionalInt;
 
 /**
- * What a partition's log is made of again when all disks are lost: its batches from the first to the last, in pieces. Immutable; each one
- * is written once, under a name of its own.
+ * The manifest of a log's backup: the parts that hold all its batches, from which it is rebuilt if all disks are lost.
+ * Immutable; each manifest is written once, under a unique name.
  *
  * <pre>
  *   "MRTB", version 1
- *   count 4, pieces: base offset 8, end offset 8, term 4, random 8, bytes 4
- *   CRC32C of each piece 4; early lists end before these
+ *   count 4, parts: base offset 8, end offset 8, leader epoch 4, random 8, bytes 4
+ *   CRC32C of each part 4; absent in older manifests
  * </pre>
  *
- * @param pieces in the order of their offsets; where records were compacted away, there are gaps in and between them
+ * @param pieces the parts in offset order; compaction leaves gaps within and between them
  */
 public record LogBackup(List<Piece> pieces) {
     public static final LogBackup EMPTY = new LogBackup(List.of());
@@ -27,11 +27,11 @@ public record LogBackup(List<Piece> pieces) {
     }
 
     /**
-     * Whole batches that are one object. Immutable.
+     * Whole batches stored as one object. Immutable.
      *
      * @param endOffset exclusive
-     * @param term of the leader that wrote it
-     * @param random makes the name one that nobody used before
+     * @param term the epoch of the leader that wrote it
+     * @param random makes the object name unique
      */
     public record Piece(long baseOffset, long endOffset, int term, long random, int sizeBytes, OptionalInt crc) {
         private Piece with(OptionalInt sum) {
@@ -39,7 +39,7 @@ public record LogBackup(List<Piece> pieces) {
         }
     }
 
-    /** With one more piece behind the others. */
+    /** Returns this manifest with the part appended. */
     public LogBackup with(Piece piece) {
         List<Piece> all = new ArrayList<>(pieces);
         all.add(piece);
@@ -68,7 +68,7 @@ public record LogBackup(List<Piece> pieces) {
         });
     }
 
-    /** Reads what {@link #toBytes} wrote in this version or an earlier one. */
+    /** Parses the output of {@link #toBytes} from this or an earlier version. */
     public static LogBackup of(byte[] bytes) throws UnreadableObjectException {
         return FramedBytes.read(MAGIC, VERSION, bytes, in -> {
             int count = in.readInt();

@@ -9,16 +9,17 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
- * The list of a partition's objects. Immutable; each one is written once, under a name of its own.
+ * The list of a partition's remote segments. Immutable; each manifest is written once, under a unique name.
  *
  * <pre>
  *   "MRTM", version 1
- *   count 4, segments: base offset 8, end offset 8, term 4, random 8, record bytes 8, tail bytes 4, largest timestamp 8, first epoch 4, aborted 1
- *   count 4, names of what is not in the list any more and may still be in the store
+ *   count 4, segments: base offset 8, end offset 8, leader epoch 4, random 8, record bytes 8, footer bytes 4,
+ *                      largest timestamp 8, first epoch 4, aborted 1
+ *   count 4, names of removed objects that may still exist
  * </pre>
  *
- * @param segments in the order of their offsets, without gaps but for records that were deleted on demand
- * @param removed names in the partition's folder
+ * @param segments in offset order, with gaps only where DeleteRecords removed records
+ * @param removed object names relative to the partition's prefix
  */
 public record Manifest(List<StoredSegment> segments, List<String> removed) {
     public static final Manifest EMPTY = new Manifest(List.of(), List.of());
@@ -31,7 +32,7 @@ public record Manifest(List<StoredSegment> segments, List<String> removed) {
         removed = List.copyOf(removed);
     }
 
-    /** The object that holds an offset, or the next one where a deletion left a gap. */
+    /** Returns the segment that contains the offset, or the next segment if a deletion left a gap. */
     public Optional<StoredSegment> at(long offset) {
         int low = 0;
         int high = segments.size();
@@ -47,9 +48,10 @@ public record Manifest(List<StoredSegment> segments, List<String> removed) {
     }
 
     /**
-     * Leader epoch of the record at an offset; empty where its object has records of several and only they can tell.
+     * Returns the leader epoch of the record at the offset, or empty if its segment spans several epochs and the
+     * records must be read.
      *
-     * @param lastEpoch of the last record in the store
+     * @param lastEpoch the leader epoch of the last remote record
      */
     public OptionalInt epochAt(long offset, int lastEpoch) {
         Optional<StoredSegment> holder = at(offset).filter(segment -> segment.baseOffset() <= offset);
@@ -63,7 +65,7 @@ public record Manifest(List<StoredSegment> segments, List<String> removed) {
                 : OptionalInt.empty();
     }
 
-    /** The first object from an offset on with a record of {@code timestampMs} or later. */
+    /** Returns the first segment from {@code fromOffset} that has a timestamp of {@code timestampMs} or later. */
     public Optional<StoredSegment> since(long timestampMs, long fromOffset) {
         return segments.stream()
                 .filter(segment -> segment.endOffset() > fromOffset && segment.largestTimestampMs() >= timestampMs)
@@ -87,7 +89,7 @@ public record Manifest(List<StoredSegment> segments, List<String> removed) {
         });
     }
 
-    /** Reads what {@link #toBytes} wrote in this version or an earlier one. */
+    /** Parses the output of {@link #toBytes} from this or an earlier version. */
     public static Manifest of(byte[] bytes) throws UnreadableObjectException {
         return FramedBytes.read(MAGIC, VERSION, bytes, in -> {
             int count = in.readInt();

@@ -8,36 +8,37 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Keys of a cluster's objects. No key is used twice, and what it names never changes. Immutable.
+ * The layout of a cluster's object keys. Keys are never reused, and objects other than heartbeats are never modified.
+ * Immutable.
  *
  * <pre>
- *   PREFIX CLUSTER/t/TOPIC ID/PARTITION/TERM-FIRST OFFSET-RANDOM.seg     records, and what belongs to them
- *   PREFIX CLUSTER/t/TOPIC ID/PARTITION/TERM-SEQUENCE-RANDOM.manifest    list of the partition's objects; the last name is the newest
- *   PREFIX CLUSTER/d/NODE/SEQUENCE-RANDOM.bundle                         batches of many compacted logs, for a restore
- *   PREFIX CLUSTER/i/NODE/SEQUENCE-RANDOM.index                          what the node's bundles hold; the last name is the newest
- *   PREFIX CLUSTER/b/TOPIC ID/PARTITION/TERM-FIRST OFFSET-RANDOM.piece   a part of one compacted log, until all nodes support bundles
- *   PREFIX CLUSTER/b/TOPIC ID/PARTITION/TERM-SEQUENCE-RANDOM.list        what the log consists of
- *   PREFIX CLUSTER/c/VERSION-RANDOM.metadata                             the cluster's metadata, for a restore
- *   PREFIX CLUSTER/p/NODE/RANDOM                                         a process that works here; the one thing that changes
+ *   PREFIX CLUSTER/t/TOPIC ID/PARTITION/EPOCH-FIRST OFFSET-RANDOM.seg    records and their footer
+ *   PREFIX CLUSTER/t/TOPIC ID/PARTITION/EPOCH-SEQUENCE-RANDOM.manifest   the partition's segments; the newest sorts last
+ *   PREFIX CLUSTER/d/NODE/SEQUENCE-RANDOM.bundle                         backed-up batches of many compacted logs
+ *   PREFIX CLUSTER/i/NODE/SEQUENCE-RANDOM.index                          index of a broker's bundles; the newest sorts last
+ *   PREFIX CLUSTER/b/TOPIC ID/PARTITION/EPOCH-FIRST OFFSET-RANDOM.piece  part of a compacted log, until all brokers support bundles
+ *   PREFIX CLUSTER/b/TOPIC ID/PARTITION/EPOCH-SEQUENCE-RANDOM.list       manifest of those parts
+ *   PREFIX CLUSTER/c/VERSION-RANDOM.metadata                             backup of the cluster metadata
+ *   PREFIX CLUSTER/p/NODE/RANDOM                                         heartbeat of a process that uses the bucket
  * </pre>
  */
 public record ObjectNames(String prefix, String clusterId) {
-    /** Beginning of the keys of everything that belongs to a partition. */
+    /** Returns the key prefix of a partition's segments and manifests. */
     public String folder(TierKey partition) {
         return tiers() + partition.topicId() + "/" + partition.partition() + "/";
     }
 
-    /** The same for all partitions. */
+    /** Returns the key prefix of the segments and manifests of all partitions. */
     public String tiers() {
         return prefix + clusterId + "/t/";
     }
 
-    /** Beginning of the keys of what a partition's log is restored from. */
+    /** Returns the key prefix of a partition's log backup. */
     public String backups(TierKey partition) {
         return backups() + partition.topicId() + "/" + partition.partition() + "/";
     }
 
-    /** The same for all partitions. */
+    /** Returns the key prefix of the log backups of all partitions. */
     public String backups() {
         return prefix + clusterId + "/b/";
     }
@@ -71,7 +72,7 @@ public record ObjectNames(String prefix, String clusterId) {
     public record NodeObject(int nodeId, long sequence) {
         private static final Pattern KEY = Pattern.compile(".*/(\\d{1,10})/(\\d{19})-[0-9a-f]{16}\\.(bundle|index)");
 
-        /** Empty for any other key. */
+        /** Parses a bundle or index key. Returns empty for any other key. */
         public static Optional<NodeObject> of(String key) {
             Matcher parts = KEY.matcher(key);
             return parts.matches()
@@ -80,27 +81,27 @@ public record ObjectNames(String prefix, String clusterId) {
         }
     }
 
-    /** Beginning of the keys of copies of the cluster's metadata. */
+    /** Returns the key prefix of the cluster metadata backups. */
     public String metadata() {
         return prefix + clusterId + "/c/";
     }
 
-    /** Beginning of the keys by which the processes of all nodes know of each other. */
+    /** Returns the key prefix of the process heartbeats of all brokers. */
     public String processes() {
         return prefix + clusterId + "/p/";
     }
 
-    /** Beginning of the keys by which the processes of a node know of each other. */
+    /** Returns the key prefix of the process heartbeats of one broker. */
     public String processes(int nodeId) {
         return processes() + nodeId + "/";
     }
 
-    /** Name in the partition's folder of the list that a mark speaks of. */
+    /** Returns the name, relative to the partition's prefix, of the manifest that a {@link TierMark} refers to. */
     public static String manifest(TierMark mark) {
         return "%010d-%019d-%s.manifest".formatted(mark.term(), mark.sequence(), hex(mark.random()));
     }
 
-    /** The mark that speaks of a list by its name; the opposite of {@link #manifest}. */
+    /** Builds the {@link TierMark} for a manifest name. The inverse of {@link #manifest}. */
     public static TierMark mark(
             String manifest, long startOffset, long endOffset, int lastEpoch, long sizeBytes, int segments) {
         String[] parts = manifest.substring(0, manifest.indexOf('.')).split("-", -1);
@@ -115,22 +116,22 @@ public record ObjectNames(String prefix, String clusterId) {
                 segments);
     }
 
-    /** Name of a segment in the partition's folder. */
+    /** Returns the name of a segment, relative to the partition's prefix. */
     public static String segment(StoredSegment segment) {
         return "%010d-%019d-%s.seg".formatted(segment.term(), segment.baseOffset(), hex(segment.random()));
     }
 
-    /** Name of a copy of the metadata of a version; the last name is the newest. */
+    /** Returns the name of the backup of a metadata version. The newest sorts last. */
     public static String metadata(long version, long random) {
         return "%019d-%s.metadata".formatted(version, hex(random));
     }
 
-    /** Name of a list of what a log consists of; the last name is the newest. */
+    /** Returns the name of a log backup's manifest. The newest sorts last. */
     public static String backup(int term, long sequence, long random) {
         return "%010d-%019d-%s.list".formatted(term, sequence, hex(random));
     }
 
-    /** Name of a part of a log. */
+    /** Returns the name of a part of a log backup. */
     public static String piece(LogBackup.Piece piece) {
         return "%010d-%019d-%s.piece".formatted(piece.term(), piece.baseOffset(), hex(piece.random()));
     }
@@ -139,12 +140,12 @@ public record ObjectNames(String prefix, String clusterId) {
         return HexFormat.of().toHexDigits(random);
     }
 
-    /** The second number in a name of ours, which grows with the lists of a term. */
+    /** Returns the second number in an object name, which increases with each manifest of a leader epoch. */
     public static long sequenceOf(String name) {
         return Long.parseLong(name.split("-", 3)[1]);
     }
 
-    /** The term in which an object of a folder was written; -1 for names that are not ours. */
+    /** Returns the leader epoch in which an object was written, or -1 for a foreign name. */
     public static int termOf(String name) {
         boolean ours = name.matches("\\d{10}-\\d{19}-[0-9a-f]{16}\\.(seg|manifest|piece|list)");
         return ours ? Integer.parseInt(name.substring(0, 10)) : -1;

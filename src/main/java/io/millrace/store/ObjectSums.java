@@ -7,13 +7,13 @@ import java.util.OptionalInt;
 import java.util.zip.CRC32C;
 
 /**
- * Checksums over all bytes of records in the store. That of a batch leaves out its offset, its length and its leader epoch, and does not say
- * whose it is. Stateless.
+ * Checksums that cover every byte of the records in remote storage. A batch's own CRC excludes its offset, length and
+ * leader epoch, and does not identify its partition. Stateless.
  */
 public final class ObjectSums {
     private ObjectSums() {}
 
-    /** CRC32C of the first bytes of an array. */
+    /** Returns the CRC32C of the first {@code length} bytes. */
     public static int of(byte[] bytes, int length) {
         CRC32C crc = new CRC32C();
         Courtesy courtesy = new Courtesy();
@@ -25,12 +25,12 @@ public final class ObjectSums {
         return (int) crc.getValue();
     }
 
-    /** Whether the first bytes of an array are what was written; they count as that where no checksum was. */
+    /** Returns whether the first {@code length} bytes match the stored checksum, or true if none was stored. */
     public static boolean holds(OptionalInt written, byte[] bytes, int length) {
         return written.isEmpty() || written.getAsInt() == of(bytes, length);
     }
 
-    /** The next checksum at the end of a content; empty where its writer knew none. */
+    /** Reads the next trailing checksum, or returns empty if the writer did not store any. */
     static OptionalInt next(DataInputStream in) throws IOException {
         return in.available() > 0 ? OptionalInt.of(in.readInt()) : OptionalInt.empty();
     }

@@ -8,18 +8,18 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 
 /**
- * What lies behind the records of an object: where its chunks begin, and which transactions in it were aborted. Immutable.
+ * The footer that follows the records of a segment object: the chunk index and the aborted transactions. Immutable.
  *
  * <pre>
  *   "MRTS", version 1
  *   count 4, chunks: base offset 8, position 8, size 4, largest timestamp 8
  *   count 4, aborted transactions: producer id 8, first offset 8, last offset 8, last stable offset 8
- *   random number of the object's name 8, CRC32C of each chunk 4; early objects end before these
+ *   random number from the object name 8, CRC32C of each chunk 4; absent in older objects
  * </pre>
  *
- * @param chunks whole batches each, in order, without gaps
- * @param aborted all that have records in the object
- * @param random tells the object from any other that somebody has put in its place
+ * @param chunks contiguous and in order, each made of whole batches
+ * @param aborted all aborted transactions that have records in the object
+ * @param random detects that the object was replaced with another one
  */
 public record SegmentTail(List<Chunk> chunks, List<AbortedTransaction> aborted, OptionalLong random) {
     private static final String MAGIC = "MRTS";
@@ -30,14 +30,14 @@ public record SegmentTail(List<Chunk> chunks, List<AbortedTransaction> aborted, 
         aborted = List.copyOf(aborted);
     }
 
-    /** Batches that are read from the store together. Immutable. */
+    /** A run of batches that is downloaded as a unit. Immutable. */
     public record Chunk(long baseOffset, long position, int sizeBytes, long largestTimestampMs, OptionalInt crc) {
         private Chunk with(OptionalInt sum) {
             return new Chunk(baseOffset, position, sizeBytes, largestTimestampMs, sum);
         }
     }
 
-    /** The chunk that holds an offset of the object. */
+    /** Returns the chunk that contains the offset. */
     public Chunk at(long offset) {
         int low = 0;
         int high = chunks.size() - 1;
@@ -52,13 +52,15 @@ public record SegmentTail(List<Chunk> chunks, List<AbortedTransaction> aborted, 
         return chunks.get(low);
     }
 
-    /** The chunk behind that with an offset; empty where that is the last. */
+    /** Returns the chunk after the one that contains the offset, or empty if that one is the last. */
     public Optional<Chunk> behind(long offset) {
         int next = chunks.indexOf(at(offset)) + 1;
         return next < chunks.size() ? Optional.of(chunks.get(next)) : Optional.empty();
     }
 
-    /** The first chunk with a record of {@code timestampMs} or later that reaches behind {@code fromOffset}. */
+    /**
+     * Returns the first chunk that extends past {@code fromOffset} and has a timestamp of {@code timestampMs} or later.
+     */
     public Optional<Chunk> since(long timestampMs, long fromOffset) {
         Chunk first = at(fromOffset);
         return chunks.stream()
@@ -91,7 +93,7 @@ public record SegmentTail(List<Chunk> chunks, List<AbortedTransaction> aborted, 
         });
     }
 
-    /** Reads the end of the object that a list names. */
+    /** Parses the footer of the object that a manifest entry refers to. */
     public static SegmentTail of(StoredSegment segment, byte[] bytes) throws UnreadableObjectException {
         SegmentTail tail = of(bytes);
         if (tail.random().orElse(segment.random()) != segment.random()) {
@@ -100,7 +102,7 @@ public record SegmentTail(List<Chunk> chunks, List<AbortedTransaction> aborted, 
         return tail;
     }
 
-    /** Reads what {@link #toBytes} wrote in this version or an earlier one. */
+    /** Parses the output of {@link #toBytes} from this or an earlier version. */
     static SegmentTail of(byte[] bytes) throws UnreadableObjectException {
         return FramedBytes.read(MAGIC, VERSION, bytes, in -> {
             int count = in.readInt();

@@ -1,16 +1,16 @@
 package io.millrace.store;
 
 /**
- * Records that are one object of the store. Immutable.
+ * The metadata of a remote segment, which is stored as one object. Immutable.
  *
  * @param endOffset exclusive
- * @param term of the leader that wrote it
- * @param random makes the name one that nobody used before
- * @param recordBytes of the batches, with which the object begins
- * @param tailBytes of the {@link SegmentTail} behind them
- * @param largestTimestampMs of the records; the file's time where they have none
- * @param firstEpoch leader epoch of the first record
- * @param aborted whether some of its records are of aborted transactions
+ * @param term the epoch of the leader that uploaded it
+ * @param random makes the object name unique
+ * @param recordBytes the size of the batches at the start of the object
+ * @param tailBytes the size of the {@link SegmentTail} after them
+ * @param largestTimestampMs the largest record timestamp, or the file's modification time if the records have none
+ * @param firstEpoch the leader epoch of the first record
+ * @param aborted whether it contains records of aborted transactions
  */
 public record StoredSegment(
         long baseOffset,
@@ -26,7 +26,7 @@ public record StoredSegment(
         return recordBytes + tailBytes;
     }
 
-    /** Whether a list that names another object of the partition would be true of this one. */
+    /** Returns whether the manifest entry of another segment of the partition also describes this one. */
     public boolean hasTheBytesOf(StoredSegment other) {
         return baseOffset == other.baseOffset
                 && endOffset == other.endOffset

@@ -10,17 +10,19 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The leader's book of a partition's objects in one term. It decides what the next list is and what may be deleted; whoever owns it writes
- * the list to the store, then has the cluster take its {@link TierMark} in the place of the one before, and only then calls {@link #accept}.
+ * The leader's record of a partition's remote objects during one leader epoch. It computes the next manifest and
+ * decides what may be deleted. The owner uploads the manifest, commits its {@link TierMark} to the cluster metadata in
+ * place of the previous one, and only then calls {@link #accept}.
  *
- * <p>Rules that keep every record somewhere:
+ * <p>These invariants prevent data loss:
  *
  * <ol>
- *   <li>A name is used once. A write whose outcome is not known counts as not done, and the next has another name.
- *   <li>A list counts when its mark is part of the cluster's metadata, which only the leader of the present term can bring about.
- *   <li>Nothing is deleted, in files or in the store, but by a list that counts.
- *   <li>No object is deleted before a list counts that this book has written, and written last: the last name in the store may be that
- *       of a list which never came to count, and must not name what is gone.
+ * <li>An object name is used once. A write with an unknown outcome is treated as failed, and the retry uses a new name.
+ * <li>A manifest is committed when its {@code TierMark} is in the cluster metadata. Only the leader of the current
+ *     epoch can commit one.
+ * <li>Local and remote data is deleted only on the basis of a committed manifest.
+ * <li>No object is deleted until the last manifest that this ledger wrote is committed. The newest manifest in the
+ *     bucket may be one that was never committed, and it must not reference deleted objects.
  * </ol>
  */
 public final class TierLedger {
@@ -28,20 +30,20 @@ public final class TierLedger {
     private Optional<TierMark> mark;
     private Manifest manifest;
 
-    /** What was deleted since the list was written, or never came to be deleted again. */
+    /** Removed objects that have been deleted since the manifest was written. */
     private final Set<String> gone = new HashSet<>();
 
-    /** Sequence of the last list that this book has written, whatever became of it; 0 before the first. */
+    /** The sequence number of the last manifest that this ledger produced, committed or not; 0 before the first. */
     private long lastSequence;
 
-    /** A list that is not written yet, and the mark that it would have. Immutable. */
+    /** A manifest that is not uploaded yet, and the {@link TierMark} that would commit it. Immutable. */
     public record Draft(Manifest manifest, TierMark mark) {
         public String name() {
             return ObjectNames.manifest(mark);
         }
     }
 
-    /** Opens the book of a term with the list that counts, which the mark names. */
+    /** Opens the ledger of a leader epoch at the committed manifest, which {@code mark} refers to. */
     public TierLedger(int leaderEpoch, Optional<TierMark> mark, Manifest manifest) {
         this.leaderEpoch = leaderEpoch;
         this.mark = mark;
@@ -60,31 +62,31 @@ public final class TierLedger {
         return manifest;
     }
 
-    /** Whether a mark speaks of the list that is open here; its start may have moved since. */
+    /** Returns whether {@code now} refers to this ledger's manifest. Its start offset may have advanced. */
     public boolean isAbout(Optional<TierMark> now) {
         return now.map(ObjectNames::manifest).equals(mark.map(ObjectNames::manifest));
     }
 
-    /** Goes on with another list, which counts by now although nobody said so. */
+    /** Switches to another manifest, which was committed without this ledger being notified. */
     public void reopen(Optional<TierMark> now, Manifest counting) {
         mark = now;
         manifest = counting;
         gone.retainAll(new HashSet<>(manifest.removed()));
     }
 
-    /** Takes a mark that speaks of the same list. */
+    /** Adopts a {@link TierMark} that refers to the same manifest. */
     public void adopt(Optional<TierMark> now) {
         Invariants.check(isAbout(now), "a different manifest is now current: %s", now);
         mark = now;
     }
 
     /**
-     * The next list.
+     * Builds the next manifest.
      *
-     * @param copied objects that are in the store and continue what there is
-     * @param startOffset what lies before it is not wanted any more
-     * @param lastEpoch leader epoch of the last record in {@code copied}, or of the list before
-     * @param nowMs makes the sequence grow over restarts of a node that leads on in the same term
+     * @param copied newly uploaded segments that continue the remote log
+     * @param startOffset the new log start offset
+     * @param lastEpoch the leader epoch of the last record in {@code copied}, or that of the previous manifest
+     * @param nowMs keeps the sequence number increasing if the broker restarts and remains leader in the same epoch
      */
     public Draft next(List<StoredSegment> copied, long startOffset, int lastEpoch, long nowMs, long random) {
         List<StoredSegment> segments = new ArrayList<>();
@@ -126,31 +128,31 @@ public final class TierLedger {
                         segments.size()));
     }
 
-    /** A list counts from now on. */
+    /** Records that the manifest was committed. */
     public void accept(Draft draft) {
         mark = Optional.of(draft.mark());
         manifest = draft.manifest();
         gone.retainAll(new HashSet<>(manifest.removed()));
     }
 
-    /** Whether no list in the store has a later name than the one that counts. */
+    /** Returns whether the committed manifest is the newest one in the bucket. */
     private boolean newestCounts() {
         return lastSequence > 0
                 && mark.filter(now -> now.term() == leaderEpoch && now.sequence() == lastSequence)
                         .isPresent();
     }
 
-    /** Whether there is something to delete that must wait for another list. */
+    /** Returns whether pending deletions are blocked until a new manifest is committed. */
     public boolean wantsNewList() {
         return !newestCounts() && manifest.removed().stream().anyMatch(name -> !gone.contains(name));
     }
 
-    /** Whether nothing that the list speaks of is in the store any more. */
+    /** Returns whether all objects that the manifest references have been deleted. */
     public boolean isOver() {
         return newestCounts() && manifest.segments().isEmpty() && gone.containsAll(manifest.removed());
     }
 
-    /** Names in the partition's folder that may be deleted now. */
+    /** Returns the objects that may be deleted now, relative to the partition's prefix. */
     public List<String> deletable() {
         return newestCounts()
                 ? manifest.removed().stream()
@@ -160,16 +162,17 @@ public final class TierLedger {
     }
 
     /**
-     * Which objects of the partition's folder were left behind, so that they may be deleted: no list that counts names them, and none ever
-     * will. That holds for what earlier leaders wrote, and for what this one wrote so long ago that nothing of it can be under way.
+     * Returns the orphans among the given objects: those that no committed manifest references or ever will. An
+     * unreferenced object qualifies if an earlier leader wrote it, or if this leader wrote it so long ago that no
+     * request for it can be in flight.
      *
-     * @param old whether all of them were written so long ago
+     * @param old whether all the given objects are that old
      */
     public List<String> orphans(Collection<String> names, boolean old) {
         if (!newestCounts()) {
             return List.of();
         }
-        Set<String> named = new HashSet<>(manifest.removed()); // They go by themselves.
+        Set<String> named = new HashSet<>(manifest.removed()); // These are deleted by the normal path.
         manifest.segments().forEach(segment -> named.add(ObjectNames.segment(segment)));
         mark.map(ObjectNames::manifest).ifPresent(named::add);
         return names.stream()
@@ -181,7 +184,7 @@ public final class TierLedger {
                 .toList();
     }
 
-    /** An object was deleted. */
+    /** Records that an object was deleted. */
     public void deleted(String name) {
         gone.add(name);
     }

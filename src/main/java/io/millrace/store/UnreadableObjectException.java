@@ -1,6 +1,9 @@
 package io.millrace.store;
 
-/** An object that is not what was written: changed, damaged, or of a newer version; with a clause that says which. */
+/**
+ * Thrown when an object was modified, is corrupt, or has a newer format version. The message is a fragment that says
+ * which.
+ */
 public final class UnreadableObjectException extends Exception {
     UnreadableObjectException(String clause) {
         super(clause);

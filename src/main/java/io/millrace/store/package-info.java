@@ -1,6 +1,6 @@
 /**
- * What lies in the object store: names, lists of objects, what is in one, and the rules by which a leader changes them. Pure. May use
- * cluster and common.
+ * The data layout in remote storage: object names, manifests, object formats, and the rules by which a leader changes
+ * them. Performs no I/O. May use cluster and common.
  */
 @NullMarked
 package io.millrace.store;

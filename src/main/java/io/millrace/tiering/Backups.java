@@ -37,15 +37,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps in the object store what a restore needs beside the segments of tiered topics: the metadata, which the controller copies, and the
- * compacted logs, which their leaders copy. One thing after the other, and again after a pause.
+ * Backs up what a restore needs in addition to the segments of tiered topics. The controller uploads the cluster
+ * metadata, and partition leaders upload compacted logs. The steps of a round run sequentially, with a pause between
+ * rounds.
  *
- * <p>Owned by the context that made it.
+ * <p>Confined to the context that created it.
  */
 final class Backups {
     private static final Logger log = LoggerFactory.getLogger(Backups.class);
 
-    /** Copies of the metadata that are kept. */
+    /** The number of metadata backups to retain. */
     private static final int KEPT = 3;
 
     private final Vertx vertx;
@@ -63,10 +64,10 @@ final class Backups {
     private boolean underWay;
     private boolean stopped;
 
-    /** Of single logs, by their partitions, and of the whole, by this. */
+    /** Failing backups, keyed by partition for a single log and by this object for the whole round. */
     private final Holdups<Object> holdups;
 
-    /** @param standalone whether the node is in no cluster, and so has no feature level to wait for */
+    /** @param standalone whether the broker runs without a cluster, and so has no feature level to wait for */
     Backups(
             Vertx vertx,
             Context control,
@@ -94,7 +95,7 @@ final class Backups {
         this.sweepMs = tools.clock().monotonicMs() + tools.orphanAgeMs() / 24;
     }
 
-    /** Copies at once and after each pause; never where that is negative. */
+    /** Runs a backup immediately and then after each interval. A negative interval disables backups. */
     void start(long intervalMs) {
         if (intervalMs >= 0) {
             control.runOnContext(ignored -> repeat(intervalMs));
@@ -124,7 +125,7 @@ final class Backups {
         });
     }
 
-    /** The logs go before the metadata, so that a restore finds the records of the topics that it finds. */
+    /** Backs up the logs before the metadata, so that a restore finds the records of every topic in the metadata. */
     private Future<Void> round() {
         ClusterImage image = cluster.image();
         Set<HostedPartition> led = directory.all().stream()
@@ -184,12 +185,12 @@ final class Backups {
         }
     }
 
-    /** What a restore would find older than it should; empty as a rule. Any thread. */
+    /** Returns an alert message if backups are overdue. May be called from any thread. */
     Optional<String> complaint() {
         return holdups.complaint("Backups or deletions of old backups are failing for");
     }
 
-    /** Compacted logs, and what share groups have settled. */
+    /** Compacted logs and the share group state are backed up. */
     private static boolean isKept(HostedPartition hosted) {
         return hosted.log().config().cleanupCompact()
                 || hosted.topicPartition().topic().equals(InternalTopics.SHARE_GROUP_STATE);
@@ -232,7 +233,7 @@ final class Backups {
                 });
     }
 
-    /** Deletes the copies of topics that are gone, as seldom as other things are looked for that were left behind. */
+    /** Deletes the backups of deleted topics, at the same interval as the scan for orphaned objects. */
     private Future<Void> sweep() {
         long nowMs = tools.clock().monotonicMs();
         if (nowMs < sweepMs || cluster.image().controllerId() != tools.nodeId()) {
@@ -245,8 +246,9 @@ final class Backups {
     private Future<Void> sweep(String from) {
         String folder = tools.store().backups();
         return tools.store().ask(store -> store.list(folder, from)).compose(page -> {
-            ClusterImage image =
-                    cluster.image(); // Newer than the page: what is in the one is in the other, or was deleted.
+            ClusterImage image = cluster
+                    .image(); // The image is newer than the listing, so a listed topic is either in the image or was
+                              // deleted.
             List<String> gone = page.objects().stream()
                     .map(Listed::key)
                     .filter(key -> TopicId.parse(key.substring(folder.length()).split("/", 2)[0])
@@ -264,7 +266,7 @@ final class Backups {
                 : Future.succeededFuture();
     }
 
-    /** Begins nothing any more; completes when what is under way has ended. */
+    /** Stops starting new work. Completes when the work in progress has finished. */
     Future<Void> stop() {
         control.runOnContext(ignored -> {
             stopped = true;

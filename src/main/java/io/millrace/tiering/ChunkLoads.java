@@ -29,23 +29,24 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /**
- * Brings lists, ends of objects and chunks from the store, each once for all who want it.
+ * Loads manifests, segment footers and chunks from remote storage. Concurrent requests for the same item share one
+ * download.
  *
- * <p>Owned by one context, on which everything is loaded; {@link #find} is for any thread.
+ * <p>Confined to one context, on which all loads run. {@link #find} may be called from any thread.
  */
 final class ChunkLoads {
-    /** Chunks on their way, of 4 MB each: what they may take of the memory. */
+    /** The maximum number of concurrent chunk downloads. Each holds 4 MB, so this bounds memory use. */
     private static final int MOST_UNDER_WAY = 8;
 
-    /** Those beside them that did not come at once, and may hang for minutes. */
+    /** The maximum number of additional downloads that failed their fast attempt and may hang for minutes. */
     private static final int MOST_SLOW = 4;
 
     private static final long SLOW_WAIT_MS = 60_000;
 
-    /** Chunks that wait for their turn; readers of more wait as long as they like, and ask again. */
+    /** The maximum number of queued downloads. Beyond it, readers wait out their own timeout and retry. */
     private static final int MOST_WAITING = 10_000;
 
-    /** Ends of objects that are kept, of some KB each. */
+    /** The maximum number of cached segment footers, a few KB each. */
     private static final int MOST_TAILS = 2_000;
 
     private final ChunkTurns turns;
@@ -59,7 +60,7 @@ final class ChunkLoads {
     private final Map<TierKey, OpenList> lists = new ConcurrentHashMap<>();
     private final Map<String, SegmentTail> tails = new ConcurrentHashMap<>();
 
-    /** What is on its way, by name. */
+    /** In-flight loads, by name. */
     private final Map<Object, Future<?>> underWay = new HashMap<>();
 
     private final ChunkRoom room = new ChunkRoom(MOST_UNDER_WAY);
@@ -69,17 +70,17 @@ final class ChunkLoads {
 
     private record OpenList(String name, Manifest manifest) {}
 
-    /** A chunk, and the end of the object that it is from. Immutable. */
+    /** A chunk and the footer of its segment object. Immutable. */
     record Loaded(StoredChunk chunk, SegmentTail tail) {}
 
-    /** Too much waits already; whoever wants this comes again. */
+    /** Signals that the download queue is full. The reader retries later. */
     static final class BusyException extends RuntimeException {
         BusyException() {
             super("too many remote reads are in progress", null, false, false);
         }
     }
 
-    /** Loads into an empty directory, which belongs to this alone. */
+    /** Creates a loader that writes chunks to an empty directory, which it owns exclusively. */
     ChunkLoads(
             StoreAccess store,
             StoreTraffic traffic,
@@ -98,7 +99,10 @@ final class ChunkLoads {
         this.directory = directory;
     }
 
-    /** The chunk with an offset, if everything it takes is here. Any thread. */
+    /**
+     * Returns the chunk that contains the offset if the manifest, footer and chunk are all cached. May be called from
+     * any thread.
+     */
     Optional<Loaded> find(TierKey key, long offset) {
         OpenList list = lists.get(key);
         return Optional.ofNullable(list)
@@ -114,7 +118,7 @@ final class ChunkLoads {
                 });
     }
 
-    /** Brings the chunk with an offset. */
+    /** Loads the chunk that contains the offset. */
     Future<Loaded> load(TierKey key, TierMark mark, long offset) {
         Optional<Loaded> here = find(key, offset);
         if (here.isPresent()) {
@@ -141,7 +145,7 @@ final class ChunkLoads {
                         .orElse(segment.endOffset()));
     }
 
-    /** What is known of an object that fails is forgotten, so that nobody takes it for a sound one. */
+    /** Evicts the cached footer of an object that failed, so that the object is not assumed to be intact. */
     private <T> Future<T> blame(TierKey key, StoredSegment segment, Throwable cause) {
         if (StoreFailure.ofObject(cause)) {
             tails.remove(store.key(key, segment));
@@ -149,7 +153,10 @@ final class ChunkLoads {
         return Future.failedFuture(UnreadableRecords.of(cause, segment.baseOffset(), segment.endOffset()));
     }
 
-    /** Whether the object with an offset is there as a whole; fails with {@link UnreadableRecords} where it is not. */
+    /**
+     * Checks that the object containing the offset exists and is complete. Fails with {@link UnreadableRecords}
+     * otherwise.
+     */
     Future<Void> look(TierKey key, TierMark mark, long offset) {
         return segment(key, mark, offset)
                 .compose(segment -> store.ask(open -> open.read(store.key(key, segment), segment.sizeBytes() - 1, 1))
@@ -157,7 +164,9 @@ final class ChunkLoads {
                         .mapEmpty());
     }
 
-    /** Where the chunk behind that with an offset begins, whether one of the two is here or not. */
+    /**
+     * Returns the base offset of the chunk after the one that contains the offset. Neither chunk needs to be cached.
+     */
     Future<Long> behind(TierKey key, TierMark mark, long offset) {
         return segment(key, mark, offset)
                 .compose(segment -> tail(key, segment)
@@ -166,7 +175,7 @@ final class ChunkLoads {
                                 .orElse(segment.endOffset())));
     }
 
-    /** The object with an offset. */
+    /** Returns the remote segment that contains the offset. */
     Future<StoredSegment> segment(TierKey key, TierMark mark, long offset) {
         return list(key, mark)
                 .compose(list -> list.at(offset)
@@ -175,7 +184,7 @@ final class ChunkLoads {
                                 () -> Future.failedFuture("The partition's manifest has no segment for this offset.")));
     }
 
-    /** The list that a mark speaks of. */
+    /** Returns the manifest that the {@link TierMark} refers to. */
     Future<Manifest> list(TierKey key, TierMark mark) {
         String name = ObjectNames.manifest(mark);
         OpenList open = lists.get(key);
@@ -193,13 +202,13 @@ final class ChunkLoads {
                         .recover(cause -> Future.failedFuture(UnreadableRecords.ofList(cause, mark))));
     }
 
-    /** What lies behind the records of an object. */
+    /** Returns the footer that follows the records of a segment object. */
     Future<SegmentTail> tail(TierKey key, StoredSegment segment) {
         SegmentTail known = tails.get(store.key(key, segment));
         return known == null ? readTail(key, segment) : Future.succeededFuture(known);
     }
 
-    /** The same as the store has it now. */
+    /** Reads the footer from remote storage, bypassing the cache. */
     Future<SegmentTail> readTail(TierKey key, StoredSegment segment) {
         String object = store.key(key, segment);
         return once(
@@ -237,7 +246,10 @@ final class ChunkLoads {
         return once(place, () -> traffic.fetches().count(wanted.sizeBytes(), bring(place, wanted)));
     }
 
-    /** One that has long waited behind chunks that hang gets quick tries again: its own trouble may be over. */
+    /**
+     * A download that has long been queued behind hanging ones returns to fast attempts, because its own failure may
+     * have cleared.
+     */
     private Future<StoredChunk> bring(Place place, SegmentTail.Chunk wanted) {
         return store.ask(
                 hasty -> turns.run(() -> download(hasty, place, wanted)),
@@ -245,7 +257,7 @@ final class ChunkLoads {
                         () -> download(patient, place, wanted), SLOW_WAIT_MS, () -> bring(place, wanted)));
     }
 
-    /** Whether a chunk that is wanted now has to wait for others. */
+    /** Returns whether a new download would have to queue. */
     boolean isBusy() {
         return turns.isBusy();
     }
@@ -267,14 +279,14 @@ final class ChunkLoads {
         return chunk;
     }
 
-    /** Looks at chunks and writes them one after the other: several at once would take all processors from clients for a while. */
+    /** Validates and writes chunks one at a time. Doing so in parallel would briefly starve client requests of CPU. */
     private Future<StoredChunk> next(Callable<StoredChunk> work) {
         Future<StoredChunk> written = lastWritten.transform(before -> files.run(work));
         lastWritten = written;
         return written;
     }
 
-    /** Starts what is not under way yet. */
+    /** Starts the load, or joins it if it is already in flight. */
     @SuppressWarnings("unchecked")
     private <T> Future<T> once(Object name, Supplier<Future<T>> start) {
         Future<?> present = underWay.get(name);

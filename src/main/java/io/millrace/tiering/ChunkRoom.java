@@ -5,22 +5,23 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * Arrays for chunks on their way, used again and again: new ones for each would have the garbage collector stop all clients of the node
- * many times a second, and copy what has just arrived. They go when the heap is short. Owned by the context of {@link ChunkLoads}.
+ * A pool of byte arrays for chunk downloads. Allocating one per chunk would cause many GC pauses per second, each
+ * copying the data just received. Pooled arrays are released under heap pressure. Confined to the context of {@link
+ * ChunkLoads}.
  */
 final class ChunkRoom {
-    /** Chunks end with a batch, so that hardly two are of one size. */
+    /** Array sizes are rounded up to this step, because chunks end on batch boundaries and rarely have equal sizes. */
     private static final int STEP_BYTES = 1 << 20;
 
     private final int most;
     private final Deque<SoftReference<byte[]>> free = new ArrayDeque<>();
 
-    /** Keeps so many arrays at most. */
+    /** Creates a pool that retains at most {@code most} arrays. */
     ChunkRoom(int most) {
         this.most = most;
     }
 
-    /** An array of at least so many bytes, which is the caller's until it gives it back. */
+    /** Returns an array of at least the given size. The caller owns it until it returns it to the pool. */
     byte[] take(int sizeBytes) {
         for (SoftReference<byte[]> one = free.poll(); one != null; one = free.poll()) {
             byte[] array = one.get();

@@ -7,7 +7,10 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.function.Supplier;
 
-/** Lets so many chunks be on their way at a time, and the others wait in their order. Owned by the context of {@link ChunkLoads}. */
+/**
+ * Limits the number of concurrent chunk downloads and queues the rest in FIFO order. Confined to the context of {@link
+ * ChunkLoads}.
+ */
 final class ChunkTurns {
     private final Context control;
     private final int most;
@@ -19,12 +22,12 @@ final class ChunkTurns {
         this.most = most;
     }
 
-    /** Starts a load when it is its turn. */
+    /** Starts the load when a slot is free. */
     <T> Future<T> run(Supplier<Future<T>> load) {
         return turn().compose(now -> load.get()).onComplete(done -> passOn());
     }
 
-    /** The same for one that does something else when it has waited so long. */
+    /** Starts the load when a slot is free, or runs {@code instead} if none is free within {@code mostWaitMs}. */
     <T> Future<T> run(Supplier<Future<T>> load, long mostWaitMs, Supplier<Future<T>> instead) {
         if (!isBusy()) {
             return run(load);
@@ -45,12 +48,12 @@ final class ChunkTurns {
                         late -> instead.get());
     }
 
-    /** Whether a chunk that is wanted now has to wait for others. */
+    /** Returns whether a new download would have to queue. */
     boolean isBusy() {
         return underWay >= most;
     }
 
-    /** How many wait; the caller bounds that. */
+    /** Returns the queue length. The caller is responsible for bounding it. */
     int waiting() {
         return waiting.size();
     }
@@ -65,7 +68,10 @@ final class ChunkTurns {
         return turn.future();
     }
 
-    /** In a task of its own: thousands that fail at once, as in a node that stops, would else call each other. */
+    /**
+     * Hands the slot over in a separate task. Otherwise thousands of loads that fail at once, as during shutdown, would
+     * recurse.
+     */
     private void passOn() {
         Promise<Void> next = waiting.poll();
         if (next == null) {

@@ -26,10 +26,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks into the store for the copies of files that are about to go ({@link StoreHold}), on leaders and followers alike. An object that is
- * gone or is another one is written again from the file; where that cannot be done, the file stays and people are told.
+ * Verifies that local segments exist in remote storage before they are deleted (see {@link StoreHold}), on both leaders
+ * and followers. A missing or replaced object is uploaded again from the local segment. If that is not possible, the
+ * segment is retained and an alert is raised.
  *
- * <p>Owned by the context of {@link ChunkLoads}; {@link #complaint} is for any thread.
+ * <p>Confined to the context of {@link ChunkLoads}. {@link #complaint} may be called from any thread.
  */
 final class CopyChecks {
     private static final Logger log = LoggerFactory.getLogger(CopyChecks.class);
@@ -42,7 +43,10 @@ final class CopyChecks {
     private final Deque<HostedPartition> due = new ArrayDeque<>();
     private final Set<HostedPartition> underWay = new HashSet<>();
 
-    /** The object of each partition that was written again last: one that cannot be read even then is not sent over and over. */
+    /**
+     * The last re-uploaded segment of each partition, so that an object that is still unreadable is not uploaded
+     * repeatedly.
+     */
     private final Map<HostedPartition, StoredSegment> rewritten = new HashMap<>();
 
     private final Map<HostedPartition, String> held = new ConcurrentHashMap<>();
@@ -54,26 +58,26 @@ final class CopyChecks {
         this.tools = tools;
     }
 
-    /** To be called every so often. */
+    /** Starts the checks that are due. Call periodically. */
     void look() {
         Set<HostedPartition> waiting = new HashSet<>();
         directory.all().stream().filter(hosted -> unseen(hosted).isPresent()).forEach(waiting::add);
         held.keySet().retainAll(waiting);
         rewritten.keySet().retainAll(waiting);
-        due.retainAll(waiting); // Those that were left last time go first.
+        due.retainAll(waiting); // Partitions left over from the last run go first.
         waiting.removeAll(underWay);
         due.forEach(waiting::remove);
         due.addAll(waiting);
         pump();
     }
 
-    /** Begins nothing any more; what is under way ends with the connections to the store. */
+    /** Stops starting new checks. Those in flight end when the connections to remote storage close. */
     void stop() {
         stopped = true;
         due.clear();
     }
 
-    /** The first offset whose file waits for a look at its copy. */
+    /** Returns the first offset whose remote segment is waiting to be verified. */
     private static Optional<Long> unseen(HostedPartition hosted) {
         StoreHold hold = hosted.storeHold();
         return hosted.tier()
@@ -110,7 +114,7 @@ final class CopyChecks {
                 .compose(seen -> check(hosted));
     }
 
-    /** Fails with {@code cause} where the file here does not make the same object. */
+    /** Fails with {@code cause} if the local segment does not produce the same object. */
     private Future<Void> rewrite(HostedPartition hosted, StoredSegment segment, Throwable cause) {
         if (!TieredReads.isLasting(cause) || segment.equals(rewritten.get(hosted))) {
             return Future.failedFuture(cause);
@@ -142,7 +146,7 @@ final class CopyChecks {
                 });
     }
 
-    /** A store that is away is told of elsewhere. */
+    /** A remote storage outage is reported elsewhere. */
     private void note(HostedPartition hosted, @Nullable Throwable cause) {
         if (cause == null || stopped || (cause instanceof StoreFailure && !StoreFailure.ofObject(cause))) {
             held.remove(hosted);
@@ -156,7 +160,7 @@ final class CopyChecks {
         }
     }
 
-    /** Which files stay for want of their copies, and what to do; empty where none does. */
+    /** Returns an alert message if local segments are retained because their remote objects are missing. */
     Optional<String> complaint() {
         List<String> sentences = held.values().stream().sorted().toList();
         if (sentences.isEmpty()) {

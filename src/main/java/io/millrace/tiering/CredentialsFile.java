@@ -11,16 +11,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** A file of keys as AWS's tools have it: profiles in brackets, each with its names and values. Stateless. */
+/** Parses an AWS shared credentials file: profile names in brackets, each followed by key-value pairs. Stateless. */
 final class CredentialsFile {
     private static final String DEFAULT = "default";
 
     private CredentialsFile() {}
 
     /**
-     * The values of one profile by their names in capitals: of the one that is wanted, else of {@code default}, else of the only one.
+     * Returns the values of one profile, keyed by upper-case name. Uses the requested profile if one is given;
+     * otherwise the only profile in the file, or {@code default}.
      *
-     * @throws IOException with a clause for a person
+     * @throws IOException with a user-facing message fragment
      */
     static Map<String, String> read(Path file, Optional<String> wanted) throws IOException {
         Map<String, Map<String, String>> profiles = profiles(text(file));

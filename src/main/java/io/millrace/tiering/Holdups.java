@@ -12,31 +12,31 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
- * Work of one kind that does not get on, and since when: a store may pass every trial and still take no segment, as a bucket at its quota does.
- * Thread-safe because its map is.
+ * Tracks stalled tasks of one kind and when each stall began. Remote storage can pass every health probe and still
+ * reject segments, for example when the bucket has reached its quota. Thread-safe; backed by a concurrent map.
  *
- * @param <K> a piece of such work
+ * @param <K> the key that identifies a task
  */
 final class Holdups<K> {
-    /** What ends sooner is what stores do now and then. */
+    /** Shorter stalls are normal for object stores and are not reported. */
     static final long PATIENCE_MS = 60_000;
 
     private static final int NAMED = 3;
 
-    /** Each try writes under a new name. */
+    /** Matches object names, which differ on every attempt. */
     private static final Pattern OBJECT = Pattern.compile("[^/\\s]+\\.(seg|manifest|metadata|list|piece|bundle|index)");
 
     private final Clock clock;
     private final Map<K, Holdup> holdups = new ConcurrentHashMap<>();
 
-    /** What is held up, for people, and the latest reason. Immutable. */
+    /** A stalled task, with a human-readable name and the latest failure reason. Immutable. */
     record Holdup(String what, long sinceMs, String why) {}
 
     Holdups(Clock clock) {
         this.clock = clock;
     }
 
-    /** Takes note that work does not get on; true when that or its reason is new. */
+    /** Records that a task is stalled. Returns true if the stall or its reason is new. */
     boolean add(K work, String what, String why) {
         Holdup before = holdups.get(work);
         holdups.put(work, new Holdup(what, before == null ? clock.monotonicMs() : before.sinceMs(), why));
@@ -55,12 +55,12 @@ final class Holdups<K> {
         holdups.remove(work);
     }
 
-    /** Forgets what is not this node's work any more. */
+    /** Drops the tasks that this broker is no longer responsible for. */
     void keepOnly(Predicate<K> work) {
         holdups.keySet().removeIf(work.negate());
     }
 
-    /** Those of some work that have lasted, the longest first. */
+    /** Returns the persistent stalls of the matching tasks, longest first. */
     List<Holdup> lasting(Predicate<K> work) {
         long nowMs = clock.monotonicMs();
         return holdups.entrySet().stream()
@@ -71,9 +71,9 @@ final class Holdups<K> {
     }
 
     /**
-     * Sentences for an alert; empty where nothing has lasted.
+     * Returns an alert message if any stall is persistent.
      *
-     * @param beginning is followed by what is held up
+     * @param beginning the start of the message, which the names of the stalled tasks follow
      */
     Optional<String> complaint(String beginning) {
         List<Holdup> lasting = lasting(work -> true);

@@ -7,15 +7,15 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Offsets of a partition that cannot be read, as people are told of them. Immutable.
+ * A contiguous range of unreadable offsets in a partition, as reported to operators. Immutable.
  *
- * @param next the first that can be read behind them
- * @param why of the first object
+ * @param next the first readable offset after the range
+ * @param why the failure reason of the first object
  */
 record HoleRun(TopicPartition partition, long from, long next, String why) {
     private static final int NAMED = 3;
 
-    /** What is wrong and what to do, for an alert; empty where nothing is. */
+    /** Returns an alert message with the problem and its remedy, or empty if there are no ranges. */
     static Optional<String> complaint(List<HoleRun> runs) {
         if (runs.isEmpty()) {
             return Optional.empty();

@@ -10,7 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds out how far records cannot be read, and when they can again; says each once. Owned by the context of {@link ChunkLoads}.
+ * Determines the extent of unreadable offset ranges and detects when they recover. Logs each event once. Confined to
+ * the context of {@link ChunkLoads}.
  */
 final class HoleWatch {
     private static final Logger log = LoggerFactory.getLogger(HoleWatch.class);
@@ -25,15 +26,16 @@ final class HoleWatch {
         this.holes = holes;
     }
 
-    /** Takes what could not be read. Readers are told once it is known where they can go on. */
+    /** Records a failed read. Readers are notified once the next readable offset is known. */
     void found(HostedPartition hosted, UnreadableRecords what) {
-        boolean wanted = what.from() < what.to(); // A list may be missing of which all records are deleted.
+        boolean wanted =
+                what.from() < what.to(); // The range is empty if all records of a missing manifest were deleted.
         if (wanted && holes.add(hosted, what)) {
             lookBehind(hosted, what.to(), new ArrayList<>(List.of(what.from())));
         }
     }
 
-    /** Where one object is gone the next ones often are too. */
+    /** Probes the following objects, which are often missing too. */
     private void lookBehind(HostedPartition hosted, long next, List<Long> found) {
         Optional<TierMark> mark = hosted.tier().filter(known -> known.has(next));
         if (mark.isEmpty()
@@ -59,7 +61,7 @@ final class HoleWatch {
         hosted.arrived();
     }
 
-    /** Takes note that the records at an offset could be read. */
+    /** Records that the offset was read successfully. */
     void well(HostedPartition hosted, long offset) {
         holes.well(hosted, offset)
                 .filter(Hole::lasting)
@@ -70,7 +72,7 @@ final class HoleWatch {
                         hole.to() - 1));
     }
 
-    /** Looks whether something is well again; to be called every so often. */
+    /** Checks whether unreadable ranges have recovered. Call periodically. */
     void look() {
         for (Hole hole : holes.due(MOST_AT_ONCE)) {
             HostedPartition hosted = hole.hosted();

@@ -14,14 +14,15 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records that are in the object store and cannot be read, because their objects are gone, damaged or refused; until they can be read again
- * or are over. Thread-safe: {@link HoleWatch} alone changes it, and anybody may ask.
+ * The offset ranges in remote storage that are unreadable because their objects are missing, corrupt or access is
+ * denied. A range is tracked until it becomes readable or is deleted. Thread-safe: only {@link HoleWatch} writes, and
+ * any thread may read.
  */
 final class Holes {
-    /** How long a store may hold up one object and no others until that counts as lasting. */
+    /** How long a transient failure of a single object may last before it counts as persistent. */
     private static final long PATIENCE_MS = 60_000;
 
-    /** First pause before something is read as a whole again, only to see whether it is well. */
+    /** The initial backoff before a recovery check that requires a full download. */
     private static final long AGAIN_MS = 9_000;
 
     private static final int MOST_DOUBLED = 5;
@@ -30,11 +31,11 @@ final class Holes {
     private final Map<TierKey, NavigableMap<Long, Hole>> holes = new ConcurrentHashMap<>();
 
     /**
-     * Offsets without records. Immutable.
+     * An unreadable offset range. Immutable.
      *
-     * @param to exclusive
-     * @param lasting whether readers are told, and do not wait
-     * @param againMs when to look whether it is well
+     * @param to the end offset, exclusive
+     * @param lasting whether readers get an error instead of waiting
+     * @param againMs the time of the next recovery check
      */
     record Hole(
             HostedPartition hosted,
@@ -45,7 +46,7 @@ final class Holes {
             long sinceMs,
             long againMs,
             int looks) {
-        /** Whether nobody can ask for these records any more. */
+        /** Returns whether these records can no longer be fetched anyway. */
         boolean isOver() {
             return hosted.snapshot().closed().isPresent()
                     || to <= hosted.firstOffset()
@@ -57,14 +58,14 @@ final class Holes {
         this.clock = clock;
     }
 
-    /** Takes what cannot be read; true when that is new and lasts. */
+    /** Records an unreadable range. Returns true if it has just become persistent. */
     boolean add(HostedPartition hosted, UnreadableRecords what) {
         long nowMs = clock.monotonicMs();
         NavigableMap<Long, Hole> there =
                 holes.computeIfAbsent(TieredReads.keyOf(hosted), first -> new ConcurrentSkipListMap<>());
         Hole before = there.get(what.from());
         long sinceMs = before == null ? nowMs : before.sinceMs();
-        boolean early = before != null && nowMs < before.againMs(); // Somebody else came across it.
+        boolean early = before != null && nowMs < before.againMs(); // Another reader hit the same range.
         int looks = before == null ? 0 : early ? before.looks() : before.looks() + 1;
         long pauseMs = what.costly() ? AGAIN_MS << Math.min(looks, MOST_DOUBLED) : 0;
         long againMs = before != null && early ? before.againMs() : nowMs + pauseMs;
@@ -81,12 +82,12 @@ final class Holes {
         there.subMap(now.from(), false, now.to(), false).clear();
         Map.Entry<Long, Hole> below = there.lowerEntry(now.from());
         if (below != null && below.getValue().to() > now.from()) {
-            there.remove(below.getKey()); // What was known of more than this is out of date.
+            there.remove(below.getKey()); // The wider range recorded earlier is stale.
         }
         return now.lasting() && (before == null || !before.lasting());
     }
 
-    /** The records at an offset could be read; returns what could not until now. */
+    /** Records that the offset was read successfully. Removes and returns the range that contained it, if any. */
     Optional<Hole> well(HostedPartition hosted, long offset) {
         NavigableMap<Long, Hole> there = holes.get(TieredReads.keyOf(hosted));
         Optional<Hole> hole = in(there, offset);
@@ -101,7 +102,7 @@ final class Holes {
         });
     }
 
-    /** All that is to be looked at again by now, the longest due first. */
+    /** Returns the ranges that are due for a recovery check, most overdue first. */
     List<Hole> due(int most) {
         long nowMs = clock.monotonicMs();
         return holes.values().stream()
@@ -112,7 +113,7 @@ final class Holes {
                 .toList();
     }
 
-    /** The lasting hole with an offset. */
+    /** Returns the persistently unreadable range that contains the offset. */
     Optional<Hole> at(HostedPartition hosted, long offset) {
         return in(holes.get(TieredReads.keyOf(hosted)), offset).filter(Hole::lasting);
     }
@@ -122,7 +123,10 @@ final class Holes {
         return Optional.ofNullable(entry).map(Map.Entry::getValue).filter(hole -> hole.to() > offset);
     }
 
-    /** Where records can be read again from an offset on: behind all holes in a row, or where the files begin. */
+    /**
+     * Returns the first readable offset at or after the given one: the end of all adjacent unreadable ranges, or the
+     * local log start offset.
+     */
     long readableFrom(HostedPartition hosted, long offset) {
         long next = offset;
         for (Optional<Hole> hole = at(hosted, next); hole.isPresent(); hole = at(hosted, next)) {
@@ -132,12 +136,12 @@ final class Holes {
         return local > offset ? Math.min(next, local) : next;
     }
 
-    /** For a reader who wants an offset in a hole: how far he would not get. */
+    /** Describes the range for a reader, including the unreadable ranges directly after it. */
     String describe(Hole hole) {
         return describe(hole, readableFrom(hole.hosted(), hole.from()));
     }
 
-    /** For the log, which has a line for each object. */
+    /** Describes only this range, for the broker log, which has one line per object. */
     String describeAlone(Hole hole) {
         return describe(hole, hole.to());
     }
@@ -153,7 +157,7 @@ final class Holes {
                         readableFrom(hole.hosted(), hole.from()));
     }
 
-    /** Holes in a row as one, for each partition; without those whose records are on the disk as well. */
+    /** Returns the unreadable ranges with adjacent ones merged, excluding those that are also on local disk. */
     List<HoleRun> runs() {
         List<HoleRun> runs = new ArrayList<>();
         for (NavigableMap<Long, Hole> there : holes.values()) {

@@ -17,37 +17,39 @@ import java.util.OptionalInt;
 import java.util.Set;
 
 /**
- * What a leader keeps in the object store of a compacted log or of {@code __share_group_state}, from which a restore makes it again: the whole log, then what came since,
- * until that is much more than the log itself; then the whole log again. Nothing on the disks depends on it.
+ * Backs up one compacted log or {@code __share_group_state} partition from its leader to remote storage. A full backup
+ * is extended incrementally until it is much larger than the log, and then a new full backup is taken. Local data never
+ * depends on it.
  *
- * <p>Used only while a cluster has nodes that do not support {@link BundleBackups}, during a rolling upgrade.
+ * <p>Used only during a rolling upgrade, while some brokers do not support {@link BundleBackups}.
  *
- * <p>Each term begins with the whole log, and a leader deletes only what its own term or an earlier one wrote: so nobody deletes what the
- * newest list names. Owned by the context of {@link Backups}; one round at a time.
+ * <p>Each leader epoch starts with a full backup, and a leader deletes only objects from its own epoch or earlier ones.
+ * So the objects in the newest manifest are never deleted. Confined to the context of {@link Backups}; runs one round
+ * at a time.
  */
 final class LeaderBackup {
     private static final int PIECE_BYTES = 4 << 20;
 
-    /** How many pieces more than its size asks for make a log be copied anew. */
+    /** The number of parts, beyond twice what the log size requires, that triggers a new full backup. */
     private static final int MOST_SMALL = 100;
 
     private final HostedPartition hosted;
     private final TierKey key;
     private final TierTools tools;
 
-    /** Objects of earlier lists, to be deleted. */
+    /** Objects of superseded manifests, waiting to be deleted. */
     private final Set<String> over = new HashSet<>();
 
     private int term = -1;
     private LogBackup pieces = LogBackup.EMPTY;
     private String list = "";
 
-    /** Grows with each list of a term, also over restarts of this node. */
+    /** Increases with each manifest of a leader epoch, even across broker restarts. */
     private long sequence;
 
     private long next;
 
-    /** What the list has to reach before it may take the place of an earlier one, which was of the whole log too. */
+    /** The offset that a new backup must reach before it may replace the previous full backup. */
     private long wholeEnd;
 
     private long listedEnd;
@@ -59,7 +61,7 @@ final class LeaderBackup {
         this.tools = tools;
     }
 
-    /** Copies what is new and writes a list with it. */
+    /** Uploads new records and writes a manifest that includes them. */
     Future<Void> round() {
         Optional<CommittedLog> committed = CommittedLog.of(hosted);
         if (committed.isEmpty()) {
@@ -74,8 +76,8 @@ final class LeaderBackup {
     }
 
     /**
-     * Whether the log has to be copied anew: because of its many pieces, or because compaction may have dropped the word that a key was
-     * deleted before that was copied.
+     * Returns whether a new full backup is needed, because there are too many parts or because compaction may have
+     * removed a tombstone before it was backed up.
      */
     private boolean isWorn() {
         long fitting = hosted.log().sizeBytes() / PIECE_BYTES;
@@ -84,7 +86,10 @@ final class LeaderBackup {
         return late || pieces.pieces().size() > MOST_SMALL + 2 * fitting;
     }
 
-    /** Begins with the whole log; what is in the store of this term or earlier ones is over once a list is written. */
+    /**
+     * Starts a full backup. Objects from this leader epoch or earlier ones become obsolete once its manifest is
+     * written.
+     */
     private Future<Void> begin(int leaderEpoch, long end) {
         return names("", new HashSet<>()).map(names -> {
             over.clear();
@@ -122,7 +127,7 @@ final class LeaderBackup {
         }
         return tools.files().run(() -> log.read(next, PIECE_BYTES)).compose(read -> {
             if (read.isEmpty()) {
-                next = log.endOffset(); // Nothing is left there but gaps.
+                next = log.endOffset(); // Compaction has removed the remaining records.
                 return Future.succeededFuture();
             }
             byte[] batches = read.get().batches();

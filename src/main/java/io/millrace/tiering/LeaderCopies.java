@@ -27,15 +27,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a leader does for one partition in the object store: copies full segments, keeps the list of them, and has what is over deleted.
- * One round at a time.
+ * The leader's tiered storage task for one partition. It uploads closed segments, maintains the manifest, and triggers
+ * the deletion of expired objects. Runs one round at a time.
  *
- * <p>Owned by the context of {@link TierUpkeep}. Whatever fails is left for the next round.
+ * <p>Confined to the context of {@link TierUpkeep}. Failed work is retried in the next round.
  */
 final class LeaderCopies {
     private static final Logger log = LoggerFactory.getLogger(LeaderCopies.class);
 
-    /** Segments for one new list. */
+    /** The maximum number of segments added per manifest. */
     private static final int MOST_AT_ONCE = 8;
 
     private final HostedPartition hosted;
@@ -47,7 +47,10 @@ final class LeaderCopies {
 
     private @Nullable TierLedger ledger;
 
-    /** Copied in this term, one behind the other, and in no list that counts: a cluster that takes no lists costs no second upload. */
+    /**
+     * Consecutive segments uploaded in this leader epoch that are not in a committed manifest yet. Keeping them avoids
+     * a second upload when the metadata commit fails.
+     */
     private final List<Copied> uploaded = new ArrayList<>();
 
     private record Copied(StoredSegment segment, int lastEpoch) {}
@@ -63,7 +66,7 @@ final class LeaderCopies {
         return hosted;
     }
 
-    /** Does what is due; true when there may be more to copy at once. */
+    /** Runs one round. The result is true if more segments may be ready for upload. */
     Future<Boolean> round() {
         PartitionSnapshot snapshot = hosted.snapshot();
         TopicConfig config = hosted.log().config();
@@ -90,14 +93,20 @@ final class LeaderCopies {
         });
     }
 
-    /** Turned on again before the last objects were gone: that comes to its end first, so that copies begin where the files do. */
+    /**
+     * Detects that tiering was re-enabled before the old objects were deleted. The deletion finishes first, so that
+     * uploads restart at the local log start offset.
+     */
     private boolean hasFilesBeforeWhatWasGivenUp(TierLedger book) {
         return book.mark()
                 .filter(mark -> mark.isGivenUp() && hosted.log().logStartOffset() < mark.endOffset())
                 .isPresent();
     }
 
-    /** What is in the store from the next offset on and only waits for a list that counts; nothing else is kept. */
+    /**
+     * Returns the uploaded segments from offset {@code next} that only await a committed manifest. Forgets them if they
+     * no longer continue the remote log.
+     */
     private List<Copied> waiting(TierLedger book, long next) {
         boolean goesOn = !uploaded.isEmpty()
                 && uploaded.get(0).segment().baseOffset() == next
@@ -108,7 +117,7 @@ final class LeaderCopies {
         return new ArrayList<>(uploaded);
     }
 
-    /** What a topic wants to have copied by now. */
+    /** Returns the offset up to which the topic's config requires segments to be uploaded by now. */
     private Future<Long> due(TopicConfig config, long below) {
         return config.tier().isCopiedAtOnce()
                 ? Future.succeededFuture(below)
@@ -117,7 +126,10 @@ final class LeaderCopies {
                                 below, hosted.log().copyDueEnd(tools.clock().nowMs())));
     }
 
-    /** Only what no election takes back and no crash of this node. */
+    /**
+     * Returns the upload limit: only records that survive both a leader election and a crash of this broker are
+     * uploaded.
+     */
     private long below(PartitionSnapshot snapshot) {
         return Math.min(
                 Math.min(
@@ -125,7 +137,7 @@ final class LeaderCopies {
                 hosted.log().flushedEnd().offset());
     }
 
-    /** The book of this term, open at the list that counts. */
+    /** Returns the ledger for this leader epoch, positioned at the committed manifest. */
     private Future<TierLedger> open(int leaderEpoch) {
         Optional<TierMark> mark = hosted.tier();
         TierLedger open = ledger;
@@ -137,7 +149,8 @@ final class LeaderCopies {
                 ? Future.succeededFuture(Manifest.EMPTY)
                 : tools.reads()
                         .list(hosted, mark.get())
-                        // Where its records are not wanted a lost list is worth nothing; their objects go as orphans.
+                        // A lost manifest does not matter if its records are not needed. Their objects are deleted as
+                        // orphans.
                         .recover(cause -> (mark.get().isEmpty()
                                                 || hosted.log().config().tier().isTurnedOff())
                                         && TieredReads.isLasting(cause)
@@ -155,7 +168,7 @@ final class LeaderCopies {
         });
     }
 
-    // ---- copying
+    // ---- uploads
 
     private Future<List<Copied>> copyFrom(TierLedger book, long from, long below, int most, List<Copied> copied) {
         if (copied.size() >= most) {
@@ -173,13 +186,13 @@ final class LeaderCopies {
                         return copyFrom(book, one.segment().endOffset(), below, most, copied);
                     });
                 })
-                // What is in the store already is not copied again.
+                // Keep the partial result, so that those segments are not uploaded again.
                 .recover(failed -> copied.isEmpty() ? Future.failedFuture(failed) : Future.succeededFuture(copied));
     }
 
     /**
-     * Whether records between the copies and the files are missing that nobody has deleted on demand. Where another leader has copied them
-     * meanwhile, this round is over too.
+     * Returns whether records are missing between the remote log and the local segments that DeleteRecords did not
+     * remove. The round also ends if another leader has uploaded them in the meantime.
      */
     private boolean leavesGap(SegmentCopy next, long from) {
         Optional<TierMark> mark = hosted.tier().filter(known -> !known.isEmpty());
@@ -213,9 +226,9 @@ final class LeaderCopies {
                 .map(done -> new Copied(segment, copy.lastEpoch()));
     }
 
-    // ---- the list
+    // ---- manifest
 
-    /** Writes a new list where there is something new, and has the cluster take it. */
+    /** Writes a new manifest if anything changed, and commits it to the cluster metadata. */
     private Future<Void> conclude(TierLedger book, TopicConfig config, List<Copied> copied) {
         if (book.mark().isEmpty() && copied.isEmpty()) {
             return Future.succeededFuture();
@@ -261,7 +274,7 @@ final class LeaderCopies {
                         tools.random().nextLong()));
     }
 
-    /** Retention waits for the table that the topic may be as well. */
+    /** Holds back retention until the records are in the topic's Iceberg table, if it has one. */
     private long held(List<StoredSegment> all, long before, long start, TopicConfig config) {
         List<Span> expired = all.stream()
                 .filter(segment -> segment.endOffset() > before && segment.endOffset() <= start)
@@ -304,7 +317,7 @@ final class LeaderCopies {
                 });
     }
 
-    /** Names what the store has of the partition, for whoever looks. */
+    /** Returns the partition and its current manifest, for diagnostics. */
     @Override
     public String toString() {
         return hosted.topicPartition() + " "

@@ -19,26 +19,29 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a leader deletes of one partition in the object store: objects that its list has let go, those that never came into a list, and at
- * last the list. Owned by the {@link LeaderCopies} of that partition.
+ * Deletes a partition's objects from remote storage on behalf of its leader: objects removed from the manifest, orphans
+ * that never entered one, and finally the manifest itself. Owned by the partition's {@link LeaderCopies}.
  */
 final class LeaderDeletions {
     private static final Logger log = LoggerFactory.getLogger(LeaderDeletions.class);
 
-    /** Of the time between two searches for orphans, the first is after one such part or two: not all partitions at once. */
+    /**
+     * The first orphan scan runs after a random one to two such fractions of the scan interval, to spread out the
+     * partitions.
+     */
     private static final int FIRST_HUNT_PART = 24;
 
     private final HostedPartition hosted;
     private final TierKey key;
     private final TierTools tools;
 
-    /** When names were first seen among what is removed; after a delay nobody reads them any more. */
+    /** When each object was first seen as removed. Deletion is delayed so that in-flight reads can finish. */
     private final Map<String, Long> removedMs = new HashMap<>();
 
-    /** Names of objects that the store does not delete, so that each is said once. */
+    /** Objects that could not be deleted, so that each is logged only once. */
     private final Set<String> locked = new HashSet<>();
 
-    /** When to look next for what was left behind. */
+    /** The time of the next orphan scan. */
     private long huntMs;
 
     LeaderDeletions(HostedPartition hosted, TierTools tools) {
@@ -50,21 +53,21 @@ final class LeaderDeletions {
     }
 
     /**
-     * Deletes what is due.
+     * Deletes the objects that are due.
      *
-     * @param ends whether the partition is to have nothing in the store any more
+     * @param ends whether all remote data of the partition is being deleted
      */
     Future<Void> round(TierLedger book, boolean ends) {
         return delete(book, ends).compose(deleted -> ends ? end(book) : hunt(book));
     }
 
-    /** Whether an object is over for so long that nobody reads it any more. */
+    /** Returns whether the deletion delay of any removed object has passed. */
     boolean isAnyDue(TierLedger book) {
         long nowMs = noteRemoved(book);
         return book.manifest().removed().stream().anyMatch(name -> isDue(name, nowMs));
     }
 
-    /** Starts the delay of each name that is new among what is removed, and returns the time. */
+    /** Starts the deletion delay for each newly removed object, and returns the current time. */
     private long noteRemoved(TierLedger book) {
         List<String> removed = book.manifest().removed();
         long nowMs = tools.clock().monotonicMs();
@@ -78,7 +81,7 @@ final class LeaderDeletions {
         return nowMs - removedMs.getOrDefault(name, nowMs) >= tools.deleteDelayMs();
     }
 
-    /** @param atOnce for a topic that has nothing in the store any more */
+    /** @param atOnce whether to skip the deletion delay, because all remote data is being deleted */
     private Future<Void> delete(TierLedger book, boolean atOnce) {
         long nowMs = noteRemoved(book);
         Future<Void> done = Future.succeededFuture();
@@ -90,7 +93,7 @@ final class LeaderDeletions {
         return done;
     }
 
-    /** An object that the store alone does not give up keeps nothing else from being deleted or copied. */
+    /** A failure specific to one object does not block other deletions or uploads. */
     private Future<Void> delete(TierLedger book, String name) {
         String object = tools.store().folder(key) + name;
         return tools.traffic()
@@ -115,8 +118,8 @@ final class LeaderDeletions {
     }
 
     /**
-     * Forgets that the partition had something in the store, once everything is deleted: what is on the disks is all there is of it then, and
-     * is copied from its beginning should somebody turn this on again.
+     * Removes the partition's remote log metadata once all its objects are deleted. Only the local log remains, and it
+     * is uploaded from its start if tiering is enabled again.
      */
     private Future<Void> end(TierLedger book) {
         Optional<TierMark> last = book.mark();
@@ -133,7 +136,7 @@ final class LeaderDeletions {
                         : Future.succeededFuture());
     }
 
-    /** From time to time, what is left of uploads that never came into a list. */
+    /** Periodically deletes orphans: uploads that never entered a committed manifest. */
     private Future<Void> hunt(TierLedger book) {
         long nowMs = tools.clock().monotonicMs();
         if (nowMs < huntMs || hosted.tier().isEmpty() || !tools.mayDelete().getAsBoolean()) {

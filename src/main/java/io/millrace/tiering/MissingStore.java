@@ -7,18 +7,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What is to be said of a node that was started without an object store although its partitions have records in one. Stateless. */
+/**
+ * Builds the alert for a broker that was started without remote storage although it hosts partitions with remote
+ * segments. Stateless.
+ */
 public final class MissingStore {
     private MissingStore() {}
 
-    /** As {@link Tiering#complaints}. */
+    /** Returns alert messages by alert name, like {@link Tiering#complaints}. */
     public static Map<String, String> complaints(ClusterImage image, int nodeId) {
         return complaint(image, nodeId)
                 .map(sentence -> Map.of(Tiering.AWAY, sentence))
                 .orElseGet(Map::of);
     }
 
-    /** Empty where the node does not need one. */
+    /** Returns the alert message, or empty if the broker does not need remote storage. */
     public static Optional<String> complaint(ClusterImage image, int nodeId) {
         List<String> topics = image.tiers().entrySet().stream()
                 .filter(stored -> !stored.getValue().isEmpty())

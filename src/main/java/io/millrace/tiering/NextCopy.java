@@ -7,16 +7,17 @@ import io.millrace.storage.PartitionLog;
 import java.util.OptionalLong;
 
 /**
- * What of a partition is still to go to the object store. Immutable.
+ * The part of a partition that is not yet uploaded to remote storage. Immutable.
  *
- * @param waitingSegments that are full and not copied
- * @param waitingBytes of those
- * @param dueInMs until the next segment is full by its age, and ends with the next write, as it may before by its size; 0 while full ones wait, empty where nothing does
+ * @param waitingSegments the number of closed segments that are not uploaded
+ * @param waitingBytes the total size of those segments
+ * @param dueInMs the time until the active segment is old enough to roll on the next write (it may roll earlier by
+ *     size); 0 while closed segments are waiting, empty if no upload is pending
  */
 public record NextCopy(int waitingSegments, long waitingBytes, OptionalLong dueInMs) {
     private static final NextCopy NONE = new NextCopy(0, 0, OptionalLong.empty());
 
-    /** As its leader sees it. Any thread. */
+    /** Computes the backlog as seen by the leader. May be called from any thread. */
     public static NextCopy of(HostedPartition hosted, long nowMs) {
         PartitionLog log = hosted.log();
         TierSettings tier = log.config().tier();

@@ -11,11 +11,14 @@ import java.time.format.DateTimeParseException;
 import java.util.List;
 
 /**
- * Deletes what was left behind in a partition's folder: uploads whose list never came to count. Only what has some age by the store's own
- * clock, because a request may arrive late. Immutable.
+ * Deletes orphaned objects under a partition's prefix: uploads whose manifest was never committed. Because a request
+ * may arrive late, only objects of a minimum age by the object store's clock are deleted. Immutable.
  */
 record OrphanHunt(StoreAccess store, String folder, TierLedger book, long ageMs) {
-    /** Goes on with a page of the folder; the first has no name. Tells how many objects were deleted, with those {@code before}. */
+    /**
+     * Continues the scan from a continuation token, which is empty for the first page. Returns the number of deleted
+     * objects plus {@code before}.
+     */
     Future<Integer> from(String next, int before) {
         return store.ask(open -> open.list(folder, next)).compose(page -> {
             List<String> old = page.objects().stream()
@@ -33,7 +36,7 @@ record OrphanHunt(StoreAccess store, String folder, TierLedger book, long ageMs)
         });
     }
 
-    /** A store that does not say when it took an object keeps it. */
+    /** An object without a valid modification time is never considered old. */
     static boolean isOld(Listed object, Page page, long ageMs) {
         try {
             Instant now = ZonedDateTime.parse(page.now(), DateTimeFormatter.RFC_1123_DATE_TIME)

@@ -13,15 +13,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Chunks that were read from the object store, as files, up to a bound; those that nobody read for the longest time go first.
+ * A size-bounded LRU cache of chunks read from remote storage, held as local files.
  *
- * <p>Thread-safe because the map is concurrent and chunks do not change: a reader that finds one keeps its file open, whatever becomes of it
- * here.
+ * <p>Thread-safe because the map is concurrent and chunks are immutable. A reader keeps the chunk's file open even if
+ * the chunk is evicted.
  */
 final class ReadCache {
     private static final Logger log = LoggerFactory.getLogger(ReadCache.class);
 
-    /** Goes down to this share of the bound, so that not every new chunk has to look at all others. */
+    /** Eviction shrinks the cache to this fraction of its limit, so that not every insertion scans all entries. */
     private static final double KEPT = 0.9;
 
     private final Clock clock;
@@ -29,7 +29,7 @@ final class ReadCache {
     private final Map<Place, Entry> entries = new ConcurrentHashMap<>();
     private final AtomicLong bytes = new AtomicLong();
 
-    /** Where a chunk begins in the store. Immutable. */
+    /** The object key and byte position at which a chunk starts. Immutable. */
     record Place(String object, long position) {}
 
     private record Entry(Place place, StoredChunk chunk, AtomicLong usedNanos) {}
@@ -52,7 +52,7 @@ final class ReadCache {
         return Optional.of(entry.chunk());
     }
 
-    /** Takes a chunk; blocks while others are deleted for it. */
+    /** Adds a chunk. Blocks while evicted chunks are deleted. */
     void add(Place place, StoredChunk chunk) {
         Entry before = entries.put(place, new Entry(place, chunk, new AtomicLong(clock.nowNanos())));
         if (before != null) {

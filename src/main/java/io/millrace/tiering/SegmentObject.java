@@ -11,13 +11,13 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 
 /**
- * What records of a file are as an object of the store. Immutable.
+ * The records of a local segment, prepared for upload as one object. Immutable.
  *
- * @param segment as a list names it
- * @param body to be sent while the copy is open
+ * @param segment the manifest entry
+ * @param body the request body, valid only while the {@link SegmentCopy} is open
  */
 record SegmentObject(StoredSegment segment, ObjectBody body) {
-    /** Once for each copy; term and random number make its name. */
+    /** Creates the object, named by the leader epoch and the random number. Call only once per {@link SegmentCopy}. */
     static SegmentObject of(SegmentCopy copy, int term, long random) {
         List<SegmentTail.Chunk> chunks = copy.chunks().stream()
                 .map(chunk -> new SegmentTail.Chunk(

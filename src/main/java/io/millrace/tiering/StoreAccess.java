@@ -14,7 +14,10 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** The bucket as the parts of a node use it, for one of them: so that uploads and reads do not wait for each other. Immutable. */
+/**
+ * One component's access to the bucket. Uploads and reads use separate instances so that they do not block each other.
+ * Immutable.
+ */
 final class StoreAccess implements StoreRequests {
     private static final int MAX_LIST_BYTES = 64 << 20;
 
@@ -42,20 +45,23 @@ final class StoreAccess implements StoreRequests {
     }
 
     /**
-     * The same, but each question goes first over connections that are soon given up. What hangs then waits beside its like, and holds up
-     * nothing that the store answers.
+     * Returns a variant that first sends each request through a client with a short timeout. Hanging requests are
+     * retried on this instance's client, where they do not block healthy ones.
      */
     StoreAccess firstOver(ObjectStore hastyStore) {
         return new StoreAccess(store, Optional.of(hastyStore), names, health, trial);
     }
 
-    /** Asks the store, and takes note of how it is. A failure is about the store, or about one object where others can be used. */
+    /**
+     * Sends a request and updates the health state. A failure is attributed to the single object if other objects are
+     * accessible, and to remote storage otherwise.
+     */
     @Override
     public <T> Future<T> ask(Function<ObjectStore, Future<T>> question) {
         return ask(question, question);
     }
 
-    /** The same, for one who asks in haste in one way and with patience in another. */
+    /** Sends a request with separate functions for the short-timeout attempt and the long-timeout attempt. */
     <T> Future<T> ask(Function<ObjectStore, Future<T>> inHaste, Function<ObjectStore, Future<T>> withPatience) {
         return hasty.map(first -> inHaste.apply(first)
                         .recover(cause ->
@@ -63,7 +69,7 @@ final class StoreAccess implements StoreRequests {
                 .orElseGet(() -> withPatience.apply(store))
                 .onSuccess(answer -> {
                     if (health.trouble().isPresent()) {
-                        trial.run(); // It may do some things and not others.
+                        trial.run(); // Other operations may still be failing.
                     }
                 })
                 .recover(this::judge);
@@ -93,17 +99,17 @@ final class StoreAccess implements StoreRequests {
         return names.get().folder(partition);
     }
 
-    /** Where the copy of a compacted log is. */
+    /** Returns the key prefix of a compacted log's backup. */
     String backups(TierKey partition) {
         return names.get().backups(partition);
     }
 
-    /** Where the copies of all compacted logs are. */
+    /** Returns the key prefix of the backups of all compacted logs. */
     String backups() {
         return names.get().backups();
     }
 
-    /** Where the copies of the metadata are. */
+    /** Returns the key prefix of the metadata backups. */
     String metadata() {
         return names.get().metadata();
     }
@@ -112,7 +118,7 @@ final class StoreAccess implements StoreRequests {
         return folder(partition) + ObjectNames.segment(segment);
     }
 
-    /** The list that a mark speaks of. */
+    /** Reads the manifest that the {@link TierMark} refers to. */
     Future<Manifest> list(TierKey partition, TierMark mark) {
         String key = folder(partition) + ObjectNames.manifest(mark);
         return ask(open -> open.read(key, MAX_LIST_BYTES)).compose(bytes -> {

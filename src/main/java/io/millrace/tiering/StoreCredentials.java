@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Who this node is to the object store: from its settings, else from a file that they name, else from the environment. Nobody else is asked.
- * Thread-safe because one immutable value is replaced.
+ * Provides the broker's S3 credentials from its config, the configured credentials file, or the environment, in that
+ * order. No other source is queried. Thread-safe because it swaps one immutable value.
  */
 final class StoreCredentials implements Supplier<Credentials> {
     private static final Logger log = LoggerFactory.getLogger(StoreCredentials.class);
@@ -29,7 +29,7 @@ final class StoreCredentials implements Supplier<Credentials> {
         refresh();
     }
 
-    /** Reads the file again, if there is one; what it had stays where it cannot be read. */
+    /** Reloads the credentials file, if there is one. Keeps the current credentials if the file is unreadable. */
     void refresh() {
         if (config.accessKey().isPresent()) {
             credentials = new Credentials(config.accessKey().get(), config.secretKey(), Secret.NONE);

@@ -8,8 +8,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Whether the object store answers as it should, and since when it does not. Says both in the log, once. Thread-safe because one immutable
- * value is replaced.
+ * Tracks whether remote storage is available and when an outage began. Logs each transition once. Thread-safe because
+ * it swaps one immutable value.
  */
 public final class StoreHealth {
     private static final Logger log = LoggerFactory.getLogger(StoreHealth.class);
@@ -17,14 +17,14 @@ public final class StoreHealth {
     private final Clock clock;
     private volatile @Nullable Trouble trouble;
 
-    /** Why it cannot be used. Immutable. */
+    /** The start and cause of an outage. Immutable. */
     public record Trouble(long sinceMs, String sentence, boolean isRefusal) {}
 
     StoreHealth(Clock clock) {
         this.clock = clock;
     }
 
-    /** What is wrong now; empty while nothing is. */
+    /** Returns the current outage, if any. */
     public Optional<Trouble> trouble() {
         return Optional.ofNullable(trouble);
     }
@@ -38,8 +38,8 @@ public final class StoreHealth {
     }
 
     /**
-     * Takes a failed request that may have had a large body. A store that refuses one often cuts the connection before its reason is read, so
-     * a reason that is known stays until a trial finds another.
+     * Records the failure of a request that may have had a large body. An object store that rejects such a request
+     * often closes the connection before the error is read, so a known cause is kept until a probe finds another.
      */
     void failedAtWork(Throwable cause) {
         if (!StoreFailure.temporary(cause)
@@ -48,7 +48,7 @@ public final class StoreHealth {
         }
     }
 
-    /** Takes a failed request; what is wrong with one object says nothing about the store. */
+    /** Records a failed request. Failures specific to one object are ignored. */
     void failed(Throwable cause) {
         if (cause instanceof StoreFailure failure && !StoreFailure.ofObject(cause)) {
             Trouble before = trouble;
@@ -64,7 +64,7 @@ public final class StoreHealth {
         }
     }
 
-    /** What is wrong for so long at least, as sentences for an alert. */
+    /** Returns an alert message if the outage has lasted at least {@code lastingMs}. */
     public Optional<String> complaint(long lastingMs) {
         return trouble()
                 .filter(now -> clock.monotonicMs() - now.sinceMs() >= lastingMs)
@@ -72,7 +72,7 @@ public final class StoreHealth {
                         + " s. Segments that cannot be uploaded stay on local disk.");
     }
 
-    /** Seconds since when it cannot be used; 0 while it can. */
+    /** Returns the duration of the current outage in seconds, or 0 if there is none. */
     public long awaySeconds() {
         Trouble now = trouble;
         return now == null ? 0 : Math.max(1, (clock.monotonicMs() - now.sinceMs()) / 1_000);

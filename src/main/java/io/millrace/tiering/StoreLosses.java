@@ -19,8 +19,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What retention would take of topics whose old records are in the object store, if their settings were others; worked out from the lists of
- * objects there. Thread-safe because it has no mutable state.
+ * Estimates from the manifests how much data retention would delete from a tiered topic under a different config.
+ * Thread-safe because it has no mutable state.
  */
 public final class StoreLosses {
     private final PartitionDirectory directory;
@@ -37,7 +37,10 @@ public final class StoreLosses {
         this.clock = clock;
     }
 
-    /** Of the partitions that are led here, what would go then and stays now; fails when the store cannot be asked. */
+    /**
+     * Returns the additional data that the new config would delete from the partitions that this broker leads. Fails if
+     * remote storage is unavailable.
+     */
     public Future<RecordAmount> expiring(TopicRegistration topic, TopicConfig now, TopicConfig then) {
         List<Future<RecordAmount>> parts = new ArrayList<>();
         for (int partition = 0; partition < topic.partitions().size(); partition++) {
@@ -73,7 +76,7 @@ public final class StoreLosses {
         return read.future();
     }
 
-    /** First offset that these settings keep, in the store or on the disk. */
+    /** Returns the first offset that the config retains, remotely or locally. */
     private long keptFrom(HostedPartition hosted, Manifest list, TopicConfig config) throws IOException {
         long first = hosted.firstOffset();
         long copiedEnd = hosted.tier().map(TierMark::endOffset).orElse(0L);
@@ -81,7 +84,7 @@ public final class StoreLosses {
                 list.segments(), first, hosted.log().bytesFrom(copiedEnd), config, clock.nowMs());
         long localStart;
         long onDisk;
-        do { // Files that are in the store go at any moment, and the count must begin where it is added.
+        do { // Uploaded segments can be deleted at any time, and the count must match the start offset it is added to.
             localStart = hosted.log().logStartOffset();
             onDisk = hosted.log()
                     .lookup()

@@ -9,13 +9,14 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 
 /**
- * Keeps what goes one way between a node and its store to so many bytes a second: each goes when those before it have had their time. A new
- * rate holds for those that wait, too. Thread-safe because they stand in one line, and only the first of it counts.
+ * Throttles traffic in one direction between the broker and remote storage. A transfer is admitted once the bytes
+ * before it are paid off at the configured rate. A rate change also applies to waiting transfers. Thread-safe because
+ * callers form one queue and only its head updates the state.
  */
 final class StorePace implements Pace {
     private static final double MS_PER_SECOND = 1e3;
 
-    /** Longest time until a new rate is heard of. */
+    /** The maximum delay before a rate change takes effect. */
     private static final long LOOK_MS = 500;
 
     private final Vertx vertx;
@@ -23,12 +24,12 @@ final class StorePace implements Pace {
     private final LongSupplier bytesPerSecond;
     private final AtomicReference<Future<Void>> last = new AtomicReference<>(Future.succeededFuture());
 
-    /** Bytes that went and had not had their time at {@link #owedAtMs}. */
+    /** Bytes admitted but not yet paid off as of {@link #owedAtMs}. */
     private double owedBytes;
 
     private long owedAtMs;
 
-    /** @param bytesPerSecond as it is set now; the largest number for no limit */
+    /** @param bytesPerSecond supplies the current rate; {@code Long.MAX_VALUE} means unlimited */
     StorePace(Vertx vertx, Clock clock, LongSupplier bytesPerSecond) {
         this.vertx = vertx;
         this.clock = clock;

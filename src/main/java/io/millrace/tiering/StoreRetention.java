@@ -4,15 +4,15 @@ import io.millrace.config.TopicConfig;
 import io.millrace.store.StoredSegment;
 import java.util.List;
 
-/** How much of a partition's beginning is over, by {@code retention.ms} and {@code retention.bytes}. Pure. */
+/** Applies {@code retention.ms} and {@code retention.bytes} to a partition's remote segments. Pure. */
 final class StoreRetention {
     private StoreRetention() {}
 
     /**
-     * First offset to keep.
+     * Returns the first offset to retain.
      *
-     * @param segments in the store, oldest first
-     * @param bytesBehind on the disks, of what is not in the store yet, with the segment that is written to
+     * @param segments the remote segments, oldest first
+     * @param bytesBehind the local bytes that are not uploaded yet, including the active segment
      */
     static long startOffset(
             List<StoredSegment> segments, long startOffset, long bytesBehind, TopicConfig config, long nowMs) {

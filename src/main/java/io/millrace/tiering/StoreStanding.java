@@ -8,7 +8,7 @@ import io.millrace.store.s3.RequestRate;
 import java.util.List;
 import java.util.Optional;
 
-/** How far this node is with the copies of a topic. Thread-safe because it reads what others publish. */
+/** Reports this broker's upload progress for a topic. Thread-safe because it only reads published state. */
 public final class StoreStanding {
     private final PartitionDirectory directory;
     private final StoreHealth health;
@@ -17,14 +17,14 @@ public final class StoreStanding {
     private final Clock clock;
 
     /**
-     * A partition that is led here. Immutable.
+     * The status of a partition that this broker leads. Immutable.
      *
-     * @param firstOffset wherever it is
-     * @param diskStartOffset first offset on the disk
+     * @param firstOffset the log start offset, whether local or remote
+     * @param diskStartOffset the local log start offset
      */
     public record Led(int partition, long firstOffset, long diskStartOffset, long diskBytes, NextCopy next) {}
 
-    /** For how long the store cannot be used, and why. Immutable. */
+    /** The duration and cause of a remote storage outage. Immutable. */
     public record Away(long seconds, String sentence) {}
 
     StoreStanding(
@@ -40,7 +40,7 @@ public final class StoreStanding {
         this.clock = clock;
     }
 
-    /** The requests of this node for all topics and backups. */
+    /** Returns this broker's request rate across all topics and backups. */
     public RequestRate requests() {
         return requests;
     }
@@ -61,7 +61,10 @@ public final class StoreStanding {
                 NextCopy.of(hosted, clock.nowMs()));
     }
 
-    /** Empty while the store answers this node, and takes what it sends of a topic. */
+    /**
+     * Returns the outage that affects the topic, or empty while remote storage is reachable and accepts the topic's
+     * uploads.
+     */
     public Optional<Away> away(TopicId topic) {
         return health.trouble()
                 .map(trouble -> new Away(health.awaySeconds(), trouble.sentence()))

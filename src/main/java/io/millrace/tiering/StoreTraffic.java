@@ -4,7 +4,7 @@ import io.millrace.metrics.Exposition;
 import io.vertx.core.Future;
 import java.util.concurrent.atomic.LongAdder;
 
-/** What went to the object store and came from there, by the names of Kafka's figures. Thread-safe. */
+/** Remote storage traffic metrics, under Kafka's metric names. Thread-safe. */
 final class StoreTraffic {
     private static final String PREFIX = "kafka_server_brokertopicmetrics_remote";
 
@@ -12,7 +12,7 @@ final class StoreTraffic {
     private final Deeds fetches = new Deeds("fetch", "Reads from remote storage");
     private final Deeds deletions = new Deeds("delete", "Deletions from remote storage");
 
-    /** One kind of work. */
+    /** The counters for one type of operation. */
     static final class Deeds {
         private final String name;
         private final String help;
@@ -25,7 +25,7 @@ final class StoreTraffic {
             this.help = help;
         }
 
-        /** Counts a piece of work, however it ends. */
+        /** Counts a request, and its bytes or its error when it completes. */
         <T> Future<T> count(long sizeBytes, Future<T> work) {
             requests.increment();
             return work.onSuccess(done -> bytes.add(sizeBytes)).onFailure(failed -> errors.increment());

@@ -10,10 +10,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out whether the store does all that is asked of it, with an object of its own: it is written, listed, read and deleted. So a failure
- * with one object is told from one with all of them, and trouble comes to light before the first segment.
+ * Probes remote storage by writing, listing, reading and deleting a test object. This distinguishes the failure of one
+ * object from a general outage, and exposes problems before the first segment upload.
  *
- * <p>Owned by the context of those who work in the store.
+ * <p>Confined to the tiered storage context.
  */
 final class StoreTrial {
     private static final long PATIENCE_SECONDS = 15;
@@ -29,7 +29,7 @@ final class StoreTrial {
         this.health = health;
     }
 
-    /** Tries it, and takes note of how the store is; whoever asks meanwhile gets the same answer. */
+    /** Runs the probe and updates the health state. Concurrent callers share one result. */
     Future<Void> run() {
         Future<Void> present = underWay;
         if (present != null) {
@@ -50,14 +50,17 @@ final class StoreTrial {
         return store.put(name, content)
                 .compose(written -> store.list(name, ""))
                 .compose(listed -> store.read(name, content.length()).compose(read -> shows(listed, name)))
-                // Another process of this node may have deleted it.
+                // Another process with this node ID may have deleted it.
                 .recover(
                         failed -> StoreFailure.missing(failed) ? Future.succeededFuture() : Future.failedFuture(failed))
                 .compose(read -> store.delete(name))
                 .timeout(PATIENCE_SECONDS, TimeUnit.SECONDS);
     }
 
-    /** Only a restore would notice otherwise, when it is too late. */
+    /**
+     * Checks that the listing includes the object. Otherwise only a restore would reveal broken listings, when it is
+     * too late.
+     */
     private Future<Void> shows(ObjectStore.Page listed, String name) {
         return listed.objects().stream().anyMatch(object -> object.key().equals(name))
                 ? Future.succeededFuture()

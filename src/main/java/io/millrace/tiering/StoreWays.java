@@ -14,13 +14,13 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import javax.net.ssl.TrustManagerFactory;
 
-/** Makes the settings of each client of the store from those of a node. Immutable. */
+/** Builds the settings of each S3 client from the broker config. Immutable. */
 final class StoreWays {
     private final RemoteStoreConfig config;
     private final Supplier<Credentials> credentials;
     private final Optional<TrustManagerFactory> trust;
 
-    /** @throws IOException the file that says whom to trust cannot be used */
+    /** @throws IOException if the truststore is unusable */
     StoreWays(RemoteStoreConfig config, Supplier<Credentials> credentials) throws IOException {
         this.config = config;
         this.credentials = credentials;

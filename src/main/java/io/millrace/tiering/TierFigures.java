@@ -9,7 +9,10 @@ import io.millrace.partition.PartitionDirectory;
 import java.util.List;
 import java.util.Optional;
 
-/** What the leaders of this node have in the object store, and since when it is away. Thread-safe because it reads what others publish. */
+/**
+ * Tiered storage metrics for the partitions that this broker leads, and the duration of any outage. Thread-safe because
+ * it only reads published state.
+ */
 public final class TierFigures implements FigureSource {
     private final Optional<Tiering> tiering;
     private final PartitionDirectory directory;

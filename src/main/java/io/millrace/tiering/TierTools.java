@@ -8,10 +8,10 @@ import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 
 /**
- * What the work of all partitions in the object store needs. Immutable.
+ * The dependencies shared by the tiered storage tasks of all partitions. Immutable.
  *
- * @param shelfMs for how long a deleted topic can come back
- * @param mayDelete whether nobody else can need what is over here
+ * @param shelfMs how long a deleted topic can be undeleted
+ * @param mayDelete whether deletion is safe because no other process can need the expired objects
  */
 record TierTools(
         int nodeId,
@@ -27,7 +27,7 @@ record TierTools(
         long shelfMs,
         BooleanSupplier mayDelete) {
 
-    /** Lets go of the file of a copy, on a thread that may wait for the disk. */
+    /** Closes the segment file on a thread that may block. */
     void close(SegmentCopy copy) {
         files.run(() -> {
             copy.close();

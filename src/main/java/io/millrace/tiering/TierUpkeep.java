@@ -27,9 +27,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has the leaders of this node do their work in the object store, a few at a time, and deletes what is left of topics that are gone.
+ * Schedules the upload and deletion rounds of the partitions that this broker leads, a few at a time, and deletes the
+ * objects of deleted topics.
  *
- * <p>Owned by the context that made it.
+ * <p>Confined to the context that created it.
  */
 final class TierUpkeep {
     private static final Logger log = LoggerFactory.getLogger(TierUpkeep.class);
@@ -49,7 +50,7 @@ final class TierUpkeep {
     private final Set<LeaderCopies> due = new LinkedHashSet<>();
     private final Set<LeaderCopies> underWay = new HashSet<>();
 
-    /** Since when nothing is left of partitions that are gone. */
+    /** When the prefix of each deleted partition was first found empty. */
     private final Map<TierKey, Long> emptyMs = new HashMap<>();
 
     private final Promise<Void> ended = Promise.promise();
@@ -153,7 +154,7 @@ final class TierUpkeep {
         }
     }
 
-    /** Those whose last round failed may hang again, and get only some of the places. */
+    /** Partitions whose last round failed may hang again, so they get only some of the slots. */
     private @Nullable LeaderCopies next() {
         boolean takesFailed =
                 underWay.stream().filter(leader -> holdups.has(leader.hosted())).count() < FAILED_AT_ONCE;
@@ -167,7 +168,7 @@ final class TierUpkeep {
         return null;
     }
 
-    /** Says once what holds a partition up, unless it is the store, which is said for all. */
+    /** Logs each cause of a partition's failure once. A general outage is logged elsewhere, for all partitions. */
     private void note(HostedPartition hosted, @Nullable Throwable cause) {
         if (cause == null) {
             holdups.remove(hosted);
@@ -180,16 +181,16 @@ final class TierUpkeep {
         }
     }
 
-    /** Partitions whose rounds fail. Any thread. */
+    /** Returns the partitions whose rounds are failing. May be called from any thread. */
     Holdups<HostedPartition> holdups() {
         return holdups;
     }
 
-    // ---- topics that are gone
+    // ---- deleted topics
 
     /**
-     * Empties the folders of partitions that are gone. One that was found empty is looked into once more before it is forgotten: the last
-     * leader's requests may have been on their way.
+     * Deletes the objects of deleted partitions. An empty prefix is checked again before it is forgotten, because
+     * requests from the last leader may have been in flight.
      */
     private void sweep(ClusterImage image) {
         boolean deleted = image.tiers().keySet().stream()
@@ -245,7 +246,7 @@ final class TierUpkeep {
         return !deleted && nowMs - sinceMs >= tools.deleteDelayMs();
     }
 
-    /** Whether there was something to delete. */
+    /** The result is true if any object was deleted. */
     private Future<Boolean> deleteAll(String folder, boolean deletedBefore) {
         if (stopped) {
             return Future.failedFuture("the broker is shutting down");
@@ -259,7 +260,7 @@ final class TierUpkeep {
         });
     }
 
-    /** Begins nothing any more; completes when what is under way has ended. */
+    /** Stops starting new work. Completes when the work in progress has finished. */
     Future<Void> stop() {
         control.runOnContext(ignored -> {
             stopped = true;

@@ -28,20 +28,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Records of partitions that are in the object store alone. A reader gets what is here at once; what is not is on its way then, for all who
- * want it, and {@link HostedPartition#arrived} tells them.
+ * Serves records that exist only in remote storage. Cached records are returned immediately. A cache miss starts one
+ * download for all readers, who are notified through {@link HostedPartition#arrived}.
  *
- * <p>Thread-safe: readers look into concurrent maps, and {@link ChunkLoads}, on its own context, fills them.
+ * <p>Thread-safe: readers query concurrent maps, which {@link ChunkLoads} fills on its own context.
  */
 public final class TieredReads {
     private static final Logger log = LoggerFactory.getLogger(TieredReads.class);
 
-    /** Pause before what failed is tried again; readers wait meanwhile, as long as they like, or hear what is wrong for good. */
+    /**
+     * The backoff before a failed load is retried. Meanwhile readers wait up to their own timeout, or get an error if
+     * the failure is permanent.
+     */
     private static final long FAILED_MS = 1_000;
 
     private static final long EPOCH_MS = 500;
 
-    /** Chunks that are read ahead for one who goes on and on. */
+    /** The maximum number of chunks to prefetch for a sequential reader. */
     private static final int MOST_AHEAD = 4;
 
     private static final String SLOW = "Check the object store, the network connection to it, and"
@@ -56,12 +59,15 @@ public final class TieredReads {
     private final Holes holes;
     private final HoleWatch watch;
 
-    /** How far partitions are read one chunk after the other. */
+    /** The read-ahead state of each partition. */
     private final Map<TierKey, Ahead> ahead = new ConcurrentHashMap<>();
 
     private final Map<TierKey, Failure> failures = new ConcurrentHashMap<>();
 
-    /** What readers wait for: a fetch of many partitions looks at all of them again whenever something has come for one. */
+    /**
+     * The loads that readers are waiting for. Deduplicates them, because a fetch rechecks all its partitions whenever
+     * data arrives for one.
+     */
     private final Set<Wanted> wanted = ConcurrentHashMap.newKeySet();
 
     private final Holdups<Wanted> waits;
@@ -71,11 +77,11 @@ public final class TieredReads {
     private record Ahead(long nextOffset, int chunks) {}
 
     /**
-     * What went wrong last; it is tried again after a pause.
+     * A partition's last failed load, which is retried after a backoff.
      *
-     * @param ofStore whether nothing of the partition can be read, and not the records from {@code offset} on alone
-     * @param sentence for readers; empty for those who wait
-     * @param pauses whether the pause is not over
+     * @param ofStore whether the whole partition is affected, not only the records at {@code offset}
+     * @param sentence the error message for readers; empty if they should wait
+     * @param pauses whether the backoff is still running
      */
     private record Failure(long offset, boolean ofStore, String sentence, boolean pauses) {
         private boolean concerns(long wanted) {
@@ -87,20 +93,20 @@ public final class TieredReads {
         }
     }
 
-    /** What a reader gets. */
+    /** The result of a read. */
     public sealed interface Found {}
 
     /**
-     * Records, which the reader closes.
+     * Records that were read. The reader must close the slice.
      *
-     * @param aborted transactions with records in the same object
+     * @param aborted the aborted transactions that overlap the slice
      */
     public record Records(RecordSlice slice, List<AbortedTransaction> aborted) implements Found {}
 
-    /** Nothing yet: the partition tells when to look again. */
+    /** The records are still loading. The partition notifies the reader when to retry. */
     public record OnTheWay() implements Found {}
 
-    /** The records cannot be read, and why. */
+    /** The records are unreadable, for the given reason. */
     public record Unreadable(String sentence) implements Found {}
 
     TieredReads(ChunkLoads loads, Holes holes, Vertx vertx, Context control, BlockingPool files, Clock clock) {
@@ -114,7 +120,10 @@ public final class TieredReads {
         this.files = files;
     }
 
-    /** Reads from the batch of an offset on that {@link TierMark#has} it; blocks for files at most. */
+    /**
+     * Reads from the batch that contains the offset, which must satisfy {@link TierMark#has}. Blocks only on local file
+     * I/O.
+     */
     public Found read(HostedPartition hosted, TierMark mark, long offset, int maxBytes, boolean minOneBatch) {
         TierKey key = keyOf(hosted);
         Optional<ChunkLoads.Loaded> loaded = loads.find(key, offset);
@@ -133,7 +142,7 @@ public final class TieredReads {
         StoredChunk chunk = loaded.get().chunk();
         Optional<RecordSlice> slice = chunk.read(offset, maxBytes, minOneBatch);
         if (slice.isEmpty()) {
-            want(hosted, mark, offset); // It had to make room in this moment.
+            want(hosted, mark, offset); // The chunk was just evicted.
             return new OnTheWay();
         }
         readAhead(hosted, mark, key, offset, chunk.endOffset());
@@ -143,7 +152,7 @@ public final class TieredReads {
         return new Records(slice.get(), aborted);
     }
 
-    /** Who reads a chunk after the one before it gets the next ones ahead of time: one, then two, then four. */
+    /** Prefetches for sequential readers with a growing window: one chunk, then two, then four. */
     private void readAhead(HostedPartition hosted, TierMark mark, TierKey key, long offset, long chunkEnd) {
         Ahead before = ahead.get(key);
         if (before != null && before.nextOffset() == chunkEnd) {
@@ -184,7 +193,7 @@ public final class TieredReads {
         });
     }
 
-    /** Side by side, so that a store that answers late is as quick as others; not in front of what somebody waits for. */
+    /** Prefetches in parallel to hide latency, but never queues ahead of loads that readers are waiting for. */
     private void loadAhead(HostedPartition hosted, TierMark mark, long offset, int chunks) {
         if (loads.isBusy()) {
             return;
@@ -220,7 +229,7 @@ public final class TieredReads {
             if (waits) {
                 failures.remove(key, failure);
             } else {
-                failures.replace(key, failure, failure.over()); // So that it is said once.
+                failures.replace(key, failure, failure.over()); // Keep the failure so that it is logged only once.
             }
             hosted.arrived();
         });
@@ -229,32 +238,35 @@ public final class TieredReads {
         }
     }
 
-    /** Looks whether what could not be read can be again; to be called every so often. */
+    /** Checks whether unreadable ranges have recovered. Call periodically. */
     void look() {
         control.runOnContext(ignored -> watch.look());
     }
 
-    /** What readers miss, and what to do about it; empty where nothing is missing. */
+    /** Returns an alert message if any remote records are unreadable. */
     Optional<String> complaint() {
         return HoleRun.complaint(holes.runs());
     }
 
-    /** What readers have long been waiting for; empty as a rule. */
+    /** Returns an alert message if readers have been waiting for a long time. */
     Optional<String> waiting() {
         return waits.complaint("Consumers are waiting for remote reads of");
     }
 
-    /** Where records can be read again from an offset on; itself where nothing is known to be missing. */
+    /** Returns the first offset at or after the given one that is not known to be unreadable. */
     public long readableFrom(HostedPartition hosted, long offset) {
         return holes.readableFrom(hosted, offset);
     }
 
-    /** Whether a failure is for good, and not one that waiting helps with. */
+    /** Returns whether the failure is permanent rather than retriable. */
     public static boolean isLasting(Throwable failure) {
         return failure instanceof UnreadableRecords what && what.lasting();
     }
 
-    /** Leader epoch of a record in the store; empty where the store does not tell soon, since whoever asks can do without. */
+    /**
+     * Returns the leader epoch of a remote record. The result is empty if the lookup fails or is slow, since callers
+     * can do without it.
+     */
     public Future<OptionalInt> epochOf(HostedPartition hosted, TierMark mark, long offset) {
         Promise<OptionalInt> answer = Promise.promise();
         control.runOnContext(ignored -> epochOf(keyOf(hosted), mark, offset)
@@ -274,7 +286,10 @@ public final class TieredReads {
         });
     }
 
-    /** The first record in the store from an offset on that has a time or a later one; empty where the store has none. */
+    /**
+     * Returns the first remote record at or after {@code fromOffset} whose timestamp is at least {@code timestampMs},
+     * if any.
+     */
     public Future<Optional<TimestampOffset>> since(
             HostedPartition hosted, TierMark mark, long timestampMs, long fromOffset) {
         Promise<Optional<TimestampOffset>> answer = Promise.promise();
@@ -290,7 +305,7 @@ public final class TieredReads {
         }
     }
 
-    /** The list of a partition's objects. */
+    /** Returns the partition's manifest. */
     public Future<Manifest> list(HostedPartition hosted, TierMark mark) {
         Promise<Manifest> answer = Promise.promise();
         control.runOnContext(ignored -> loads.list(keyOf(hosted), mark)

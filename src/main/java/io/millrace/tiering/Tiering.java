@@ -42,30 +42,30 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
 /**
- * The object store of a node: what its leaders copy there, what readers get from there, and how the store is. Thread-safe; its parts have
- * contexts of their own.
+ * The broker's tiered storage subsystem: segment uploads by leaders, remote reads, and health tracking. Thread-safe;
+ * its components are confined to their own contexts.
  */
 public final class Tiering {
     private static final long CHECK_MS = 10_000;
     private static final long STOP_SECONDS = 20;
 
-    /** For one small request, which a store that is away must not hold up. */
+    /** The timeout of the one small request sent at shutdown, so that an outage does not delay it. */
     private static final long FAREWELL_SECONDS = 2;
 
-    /** Name of the alert for a store that cannot be used. */
+    /** The name of the alert for a remote storage outage. */
     static final String AWAY = "remote_store_away";
 
     private static final int UPLOAD_CONNECTIONS = 8;
     private static final int READ_CONNECTIONS = 16;
     private static final int UPLOAD_ATTEMPTS = 5;
 
-    /** In haste; one more with patience follows. */
+    /** Attempts with the short timeout. One more with the long timeout follows. */
     private static final int READ_ATTEMPTS = 2;
 
-    /** A read that is silent for so long is better sent again on another connection. */
+    /** A read that is idle for this long is retried on another connection. */
     private static final int HASTE_MS = 3_000;
 
-    /** Of the disk, what is read from the store takes a tenth at most. */
+    /** The read cache uses at most a tenth of the disk. */
     private static final int CACHE_SHARE = 10;
 
     private final Ports ports;
@@ -91,10 +91,11 @@ public final class Tiering {
     private long checkTimer;
 
     /**
-     * What tiering needs of its node. Immutable.
+     * The broker services that tiered storage depends on. Immutable.
      *
-     * @param control on a thread of its own, which has the connections to the store: what goes through them holds up no clients
-     * @param standalone whether the node is in no cluster
+     * @param control a context with a dedicated thread for the S3 connections, so that their traffic does not delay
+     *     clients
+     * @param standalone whether the broker runs without a cluster
      */
     public record Ports(
             Vertx vertx,
@@ -111,10 +112,10 @@ public final class Tiering {
             Map<String, String> environment) {}
 
     /**
-     * Makes the parts; nothing is asked of the store yet.
+     * Creates the components without sending any requests.
      *
-     * @param inForce the settings as they are now: limits of speed may change while the node runs
-     * @throws IOException the directory for what is read cannot be emptied, or the file that says whom to trust cannot be used
+     * @param inForce supplies the current config, because rate limits can change at runtime
+     * @throws IOException if the read cache directory cannot be cleared or the truststore is unusable
      */
     public Tiering(Ports ports, Supplier<RemoteStoreConfig> inForce) throws IOException {
         this.ports = ports;
@@ -180,14 +181,14 @@ public final class Tiering {
         return new StorePace(ports.vertx(), ports.clock(), bytesPerSecond);
     }
 
-    /** A way to the store for who only reads, without a node. */
+    /** Creates an S3 client for read-only use outside a running broker. */
     public static ObjectStore reader(
             Vertx vertx, RemoteStoreConfig config, Map<String, String> environment, Clock clock) throws IOException {
         StoreWays ways = new StoreWays(config, new StoreCredentials(config, environment));
         return new ObjectStore(vertx, ways.settings(READ_CONNECTIONS, UPLOAD_ATTEMPTS, Pace.FREE), clock);
     }
 
-    /** What a run before has read is worth nothing any more. */
+    /** Clears the cache files of the previous run, which cannot be reused. */
     private static Path emptied(Path directory) throws IOException {
         Files.createDirectories(directory);
         try (Stream<Path> files = Files.list(directory)) {
@@ -221,7 +222,7 @@ public final class Tiering {
         control.runOnContext(ignored -> trial.run());
     }
 
-    /** Completes when no file is read or written for it any more. */
+    /** Stops tiered storage. Completes when all its file I/O has finished. */
     public Future<Void> stop() {
         ports.vertx().cancelTimer(checkTimer);
         Future<Void> ended = Future.join(upkeep.stop(), backups.stop()).mapEmpty();
@@ -238,17 +239,20 @@ public final class Tiering {
         return reads;
     }
 
-    /** What other settings would take from topics there. */
+    /** Returns the estimator of how much tiered data a config change would delete. */
     public StoreLosses losses() {
         return new StoreLosses(ports.directory(), access, control, files, ports.clock());
     }
 
-    /** How far the copies of topics are. */
+    /** Returns the view of upload progress by topic. */
     public StoreStanding standing() {
         return new StoreStanding(ports.directory(), health, upkeep.holdups(), requests, ports.clock());
     }
 
-    /** A line for each range of a topic's tiered records that the bucket lacks; fails if the store cannot be used. */
+    /**
+     * Returns a line for each range of a topic's tiered records that the bucket lacks. Fails if remote storage is
+     * unavailable.
+     */
     public Future<List<String>> missingRecords(TopicRegistration topic) {
         Promise<List<String>> result = Promise.promise();
         control.runOnContext(ignored -> Steps.guarded(() -> TierCheck.missing(
@@ -261,7 +265,10 @@ public final class Tiering {
         return health;
     }
 
-    /** What is wrong with the store for so long at least, or with who uses it: sentences by the names of alerts. */
+    /**
+     * Returns the messages of the active tiered storage alerts, by alert name. An outage must have lasted at least
+     * {@code lastingMs}.
+     */
     public Map<String, String> complaints(long lastingMs) {
         Map<String, String> complaints = new TreeMap<>();
         health.complaint(lastingMs).ifPresent(sentence -> complaints.put(AWAY, sentence));
@@ -278,7 +285,7 @@ public final class Tiering {
         return complaints;
     }
 
-    /** Shows what went to the store and came from there. */
+    /** Adds the traffic and request metrics. */
     void addTrafficTo(Exposition out) {
         traffic.addTo(out);
         RequestCounts total = requests.total();
@@ -294,17 +301,17 @@ public final class Tiering {
                 .sample(requests.perMonth().cost(prices.pricePer1000Writes(), prices.pricePer1000Reads()));
     }
 
-    /** Bytes on the disk that were read from the store. */
+    /** Returns the size of the read cache on disk. */
     public long cachedBytes() {
         return cache.sizeBytes();
     }
 
-    /** Where the objects are, for people. */
+    /** Returns the bucket address for display. */
     public String address() {
         return uploads.address().toString();
     }
 
-    /** Has everything before an offset count as deleted, for a partition that is led here; the objects go later. */
+    /** Advances the remote log start offset of a partition that this broker leads. The objects are deleted later. */
     public static Future<Outcome<Boolean>> deleteBefore(
             MetadataCommands metadata, int nodeId, HostedPartition hosted, long offset) {
         Optional<TierMark> mark = hosted.tier();

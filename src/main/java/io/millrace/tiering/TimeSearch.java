@@ -11,9 +11,12 @@ import io.vertx.core.Future;
 import java.io.IOException;
 import java.util.Optional;
 
-/** Finds records in the object store by their time. Owned by the context of {@link ChunkLoads}. */
+/** Looks up offsets by timestamp in remote storage. Confined to the context of {@link ChunkLoads}. */
 record TimeSearch(ChunkLoads loads, BlockingPool files) {
-    /** The first record in the store from an offset on that has a time or a later one; empty where the store has none. */
+    /**
+     * Returns the first remote record at or after {@code fromOffset} whose timestamp is at least {@code timestampMs},
+     * if any.
+     */
     Future<Optional<TimestampOffset>> search(TierKey key, TierMark mark, long timestampMs, long fromOffset) {
         return loads.list(key, mark).compose(list -> {
             Optional<StoredSegment> segment = list.since(timestampMs, fromOffset);

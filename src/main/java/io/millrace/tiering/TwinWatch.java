@@ -16,13 +16,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Notices another process that works in the store as the same node of the same cluster: one that was started with a copy of the data
- * directory. Each of the two would delete what only the other still knows of, so that neither deletes anything while both are there.
+ * Detects another process that uses the bucket with the same cluster ID and node ID, such as one started from a copy of
+ * the data directory. Each would delete objects that the other still references, so neither deletes anything while both
+ * are running.
  *
- * <p>Every process has an object of its own, which it writes anew each minute, a little larger than before. One of the same node that was
- * killed leaves its object behind; it counts until it has not changed for some minutes.
+ * <p>Every process rewrites its own heartbeat object once a minute, slightly larger each time. A killed process leaves
+ * its object behind, and counts as alive until the object has been unchanged for a few minutes.
  *
- * <p>Owned by the context that {@link #start} runs on; what others ask is published.
+ * <p>Confined to the context on which {@link #start} runs. The results are published to other threads.
  */
 final class TwinWatch {
     private static final Logger log = LoggerFactory.getLogger(TwinWatch.class);
@@ -35,10 +36,16 @@ final class TwinWatch {
     private static final long RENEW_MS = 60_000;
     private static final long AGAIN_MS = 2_000;
 
-    /** Until an object that does not change is taken for that of a dead process; and until a look is too old to go by. */
+    /**
+     * How long a heartbeat object may stay unchanged before its process counts as dead. Also how long the result of a
+     * check is valid.
+     */
     static final long SILENT_MS = 150_000;
 
-    /** The size by which a renewal is seen: not all stores tell well when an object was written. */
+    /**
+     * Heartbeats cycle through this many object sizes, because not all object stores report reliable modification
+     * times.
+     */
     private static final int SIZES = 1_000;
 
     private final Vertx vertx;
@@ -52,14 +59,14 @@ final class TwinWatch {
     private volatile long aloneUntilMs = Long.MIN_VALUE;
     private volatile boolean twin;
 
-    /** An object of another process, as it was found last. */
+    /** The last observed heartbeat object of another process. */
     private record Seen(long sizeBytes, long sinceMs, boolean changed) {}
 
     /**
-     * Knows nothing yet, and so does not say that this process is alone.
+     * Creates a detector. {@link #alone} is false until a check has succeeded.
      *
-     * @param folder beginning of the keys of all processes of this node
-     * @param own name of this process in it, which no other has
+     * @param folder the key prefix shared by all processes with this node ID
+     * @param own the unique name of this process under that prefix
      */
     TwinWatch(Vertx vertx, StoreAccess store, Supplier<String> folder, String own, Clock clock) {
         this.vertx = vertx;
@@ -69,7 +76,7 @@ final class TwinWatch {
         this.clock = clock;
     }
 
-    /** Looks now and every minute from now on; called on the context that owns this. */
+    /** Checks now and then once a minute. Must be called on the owning context. */
     void start() {
         if (!stopped) {
             Steps.guarded(this::look)
@@ -77,7 +84,7 @@ final class TwinWatch {
         }
     }
 
-    /** Says that this process is there, and looks who else is. */
+    /** Writes this process's heartbeat and lists those of other processes. */
     Future<Void> look() {
         String key = folder.get() + own;
         Buffer larger = Buffer.buffer(new byte[1 + renewals++ % SIZES]);
@@ -88,7 +95,10 @@ final class TwinWatch {
                 });
     }
 
-    /** What killed processes left behind. One that is alive after all writes its object again with its next look. */
+    /**
+     * Deletes the heartbeat objects of killed processes. A process that is still alive recreates its object with its
+     * next heartbeat.
+     */
     private Future<Void> deleteSilent() {
         long nowMs = clock.monotonicMs();
         Future<Void> deleted = Future.succeededFuture();
@@ -119,17 +129,20 @@ final class TwinWatch {
         twin = found;
     }
 
-    /** Whether nobody else can need what this node deletes. Any thread. */
+    /** Returns whether deletion is safe because no other process has this node ID. May be called from any thread. */
     boolean alone() {
         return clock.monotonicMs() < aloneUntilMs;
     }
 
-    /** What is to be done about a twin; empty where there is none. Any thread. */
+    /** Returns an alert message if a duplicate process was detected. May be called from any thread. */
     Optional<String> complaint() {
         return twin ? Optional.of(SENTENCE) : Optional.empty();
     }
 
-    /** Leaves nothing behind, so that this node's next process need not wait; called on the context that owns this. */
+    /**
+     * Deletes the heartbeat object so that the broker's next process does not have to wait. Must be called on the
+     * owning context.
+     */
     Future<Void> stop() {
         stopped = true;
         String key = folder.get() + own;

@@ -4,7 +4,10 @@ import io.millrace.cluster.TierMark;
 import io.millrace.store.s3.StoreFailure;
 import io.millrace.store.s3.StoreFailure.Kind;
 
-/** Records that do not come from the object store because of the object that they are in, whoever asks for them. Immutable. */
+/**
+ * Signals that an offset range is unreadable because of a problem with its object, rather than an outage or a problem
+ * with the reader. Immutable.
+ */
 final class UnreadableRecords extends RuntimeException {
     private static final String ELSEWHERE =
             " If remote.store.endpoint, remote.store.bucket or remote.store.prefix was changed, no data"
@@ -25,12 +28,14 @@ final class UnreadableRecords extends RuntimeException {
         this.costly = costly;
     }
 
-    /** What a failure means for the records of an object; itself where it is no fault of the object. */
+    /**
+     * Wraps a failure that is specific to the object holding the given offsets. Returns any other failure unchanged.
+     */
     static Throwable of(Throwable cause, long from, long to) {
         return StoreFailure.ofObject(cause) ? new UnreadableRecords((StoreFailure) cause, "", from, to, false) : cause;
     }
 
-    /** What a failure means where the list of all objects of a partition cannot be had. */
+    /** Wraps a failure to read the manifest, which affects all remote records of the partition. */
     static Throwable ofList(Throwable cause, TierMark mark) {
         String more = " This object is the partition's manifest." + (StoreFailure.missing(cause) ? ELSEWHERE : "")
                 + " Uploads are suspended until the manifest is restored or all records before offset "
@@ -40,12 +45,12 @@ final class UnreadableRecords extends RuntimeException {
                 : cause;
     }
 
-    /** For records that came and are damaged. */
+    /** Creates the exception for records that were downloaded but are corrupt. */
     static UnreadableRecords damaged(String sentence, long from, long to) {
         return new UnreadableRecords(StoreFailure.spoilt(sentence), "", from, to, true);
     }
 
-    /** What is wrong with the object. */
+    /** Returns the description of the object's problem. */
     String sentence() {
         return sentence;
     }
@@ -54,17 +59,17 @@ final class UnreadableRecords extends RuntimeException {
         return from;
     }
 
-    /** Exclusive. */
+    /** Returns the end offset, exclusive. */
     long to() {
         return to;
     }
 
-    /** Whether it is clear that trying again does not help. */
+    /** Returns whether the failure is known to be permanent. */
     boolean lasting() {
         return lasting;
     }
 
-    /** Whether only reading all of it again tells that it is well. */
+    /** Returns whether checking for recovery requires a full download. */
     boolean costly() {
         return costly;
     }

@@ -1,15 +1,16 @@
 /**
- * Old segments of topics in an object store: leaders copy them there and delete them when their time is over; every replica reads them.
+ * Tiered storage (KIP-405). Leaders upload closed segments to remote storage and delete them when they expire. Every
+ * replica can read them.
  *
  * <pre>
- *   TierUpkeep ─► LeaderCopies ─ SegmentCopy ─► ObjectStore        objects, then the list of them
- *                      └─ TierProposal ─► the cluster's metadata   from here on the list counts: files may go
- *   FetchPass  ─► TieredReads ─ ReadCache ◄── ObjectStore          chunks as files, from which sockets are served
+ *   TierUpkeep ─► LeaderCopies ─ SegmentCopy ─► ObjectStore   uploads the segments, then the manifest
+ *                      └─ TierProposal ─► cluster metadata    commits the manifest; local segments may then be deleted
+ *   FetchPass  ─► TieredReads ─ ReadCache ◄── ObjectStore     caches chunks as files and serves fetches from them
  * </pre>
  *
- * <p>The rules are those of {@code store.TierLedger}. May use partition, partition.waiting, cluster, cluster.controller, cluster.journal, cluster.runtime,
- * tiering.backup, store, store.s3, storage, storage.tier, record, metrics, security.keys,
- * config and common.
+ * <p>{@code store.TierLedger} defines the safety rules. May use partition, partition.waiting, cluster,
+ * cluster.controller, cluster.journal, cluster.runtime, tiering.backup, store, store.s3, storage, storage.tier, record,
+ * metrics, security.keys, config and common.
  */
 @NullMarked
 package io.millrace.tiering;

@@ -12,22 +12,29 @@ import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.impl.HttpClientConnection;
 
 /**
- * Hands over the body of an answer as it comes from the socket. Vert.x would copy each piece into a new array first: at 100 MB/s the
- * collector then stops all threads several times a second. For HTTP/1.1 with one request at a time; one tap stays on each connection.
+ * Intercepts a response body as it arrives from the socket. Vert.x would first copy each part into a new array, which
+ * at 100 MB/s causes several GC pauses per second. Requires HTTP/1.1 with one request at a time. One instance stays on
+ * each connection.
  *
- * <p>Thread-safe because the intake is volatile, and set before the request is written.
+ * <p>Thread-safe because the {@link Intake} field is volatile and is set before the request is written.
  */
 final class AnswerTap extends ChannelInboundHandlerAdapter {
     private volatile Intake intake;
 
-    /** Whether what comes is no answer yet, as 102 Processing, which Vert.x would take for one. Confined to the connection's thread. */
+    /**
+     * Whether the response is interim, such as 102 Processing, which Vert.x would treat as final. Confined to the
+     * connection's thread.
+     */
     private boolean isInterim;
 
     private AnswerTap(Intake intake) {
         this.intake = intake;
     }
 
-    /** The body of the answer to a request that is not sent yet goes to an intake; what that refuses goes to the handler of the response. */
+    /**
+     * Routes the response body of a request that is not sent yet to {@code intake}. Bytes that it rejects go to the
+     * response handler.
+     */
     static void divert(HttpClientRequest request, Intake intake) {
         ChannelHandlerContext vertx = ((HttpClientConnection) request.connection()).channelHandlerContext();
         AnswerTap present = vertx.pipeline().get(AnswerTap.class);

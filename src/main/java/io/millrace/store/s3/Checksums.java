@@ -5,11 +5,14 @@ import java.nio.ByteBuffer;
 import java.util.Base64;
 import java.util.zip.CRC32C;
 
-/** What a store checks a body with, as headers have it. */
+/** The checksum header with which the object store verifies a request body. */
 public enum Checksums {
-    /** Known to AWS, MinIO and most others. */
+    /** Supported by AWS, MinIO and most others. */
     CRC32C,
-    /** For stores that refuse the header: what protects the records then are the checksums in them, looked at when they are read. */
+    /**
+     * For object stores that reject the header. Records are then protected only by their own checksums, which are
+     * verified on read.
+     */
     NONE;
 
     static int crc32c(Buffer bytes) {

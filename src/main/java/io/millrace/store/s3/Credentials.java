@@ -3,12 +3,12 @@ package io.millrace.store.s3;
 import io.millrace.common.Secret;
 
 /**
- * Who asks. Immutable.
+ * S3 credentials. Immutable.
  *
- * @param sessionToken only of keys that are lent for a while; otherwise {@link Secret#NONE}
+ * @param sessionToken the token of temporary credentials; otherwise {@link Secret#NONE}
  */
 public record Credentials(String accessKey, Secret secretKey, Secret sessionToken) {
-    /** Requests are sent all the same, because some stores do not authenticate. */
+    /** Requests are sent even without credentials, because some object stores do not authenticate. */
     boolean areMissing() {
         return accessKey.isBlank() || secretKey.isEmpty();
     }

@@ -14,23 +14,24 @@ import java.util.Queue;
 import java.util.concurrent.ArrayBlockingQueue;
 
 /**
- * Sends files through memory outside of the heap, a piece at a time as the socket takes them. Vert.x's own files would copy each byte three
- * times more, twice into new arrays. Thread-safe because its queue is; a buffer belongs to one request at a time.
+ * Streams files through direct buffers, one part at a time, with backpressure from the socket. Vert.x's file API would
+ * copy each byte three more times, twice into new arrays. Thread-safe because its queue is; a buffer belongs to one
+ * request at a time.
  */
 final class FileFeed {
-    /** Each costs hand-overs between threads. */
+    /** Large, because each part costs thread handoffs. */
     private static final int PIECE_BYTES = 1 << 20;
 
     private final Vertx vertx;
     private final Queue<ByteBuffer> free;
 
-    /** For so many requests at a time. */
+    /** Creates a sender for the given number of concurrent requests. */
     FileFeed(Vertx vertx, int requests) {
         this.vertx = vertx;
         this.free = new ArrayBlockingQueue<>(requests);
     }
 
-    /** Sends a body and ends its request; fails with {@link UncheckedIOException} where the file is to blame. */
+    /** Sends the body and ends the request. Fails with {@link UncheckedIOException} if the file cannot be read. */
     Future<Void> send(ObjectBody body, HttpClientRequest request) {
         if (body.fileBytes() == 0) {
             return request.end(body.tail());

@@ -6,8 +6,9 @@ import java.nio.ByteBuffer;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Where the bytes of one answer go: into an array that somebody lent, when the store did what it was asked, else into a buffer. The thread of
- * a connection fills it and that of the request ends it, so the two exclude each other; what came is read once the answer is whole.
+ * Collects the body of one response: into a caller-supplied array on success, and into a buffer otherwise. The
+ * connection's thread fills it and the request's thread ends it, so both take a lock. The content is read only after
+ * the response is complete.
  */
 final class Intake {
     private final byte[] lent;
@@ -28,25 +29,25 @@ final class Intake {
     }
 
     /**
-     * For answers of any size up to a bound.
+     * Creates a sink for a body of up to {@code maxBytes}.
      *
-     * @param expectedBytes room to begin with
+     * @param expectedBytes the initial capacity
      */
     static Intake buffer(int expectedBytes, int maxBytes) {
         return new Intake(new byte[0], 0, expectedBytes, maxBytes);
     }
 
-    /** For the first {@code lentBytes} of an array; what a store says instead has room beside them. */
+    /** Creates a sink that fills the first {@code lentBytes} of an array. An error body goes to a separate buffer. */
     static Intake into(byte[] lent, int lentBytes, int maxErrorBytes) {
         return new Intake(lent, lentBytes, 0, maxErrorBytes);
     }
 
-    /** The answer begins. */
+    /** Called when the response starts. */
     void begin(int status) {
         isLent = lentBytes > 0 && status / 100 == 2;
     }
 
-    /** Takes the next bytes; false when they are too many. */
+    /** Appends the next bytes. Returns false if they exceed the limit. */
     boolean take(ByteBuffer part) {
         int length = part.remaining();
         boolean fits;
@@ -62,7 +63,7 @@ final class Intake {
 
     private boolean takeLocked(ByteBuffer part) {
         if (over) {
-            return true; // Whoever lent the array uses it for something else by now.
+            return true; // The caller may already be reusing the array.
         }
         int length = part.remaining();
         if (count + length > maxBytes()) {
@@ -81,12 +82,12 @@ final class Intake {
         return isLent ? lentBytes : maxBytes;
     }
 
-    /** What came and was not for the lent array. */
+    /** Returns the bytes that did not go to the caller's array. */
     Buffer rest() {
         return buffer;
     }
 
-    /** A copy of the first bytes that came, wherever they went. */
+    /** Returns a copy of the first bytes received, from either destination. */
     Buffer head(int maxLength) {
         int length = Math.min(count, maxLength);
         return isLent ? Buffer.buffer(length).appendBytes(lent, 0, length) : buffer.getBuffer(0, length);
@@ -96,12 +97,12 @@ final class Intake {
         return isLent;
     }
 
-    /** Bytes that came. */
+    /** Returns the number of bytes received. */
     int count() {
         return count;
     }
 
-    /** Takes nothing more, whatever still comes. */
+    /** Discards any bytes that arrive from now on. */
     void end() {
         lock.lock();
         try {

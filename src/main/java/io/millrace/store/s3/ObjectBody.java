@@ -5,9 +5,9 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * What is to become an object: a range of a file, and bytes behind it. Immutable.
+ * The content of an upload: a file range followed by trailing bytes. Immutable.
  *
- * @param parts sizes and checksums of the pieces in which it is sent; together they are the whole
+ * @param parts the sizes and checksums of the upload parts, which cover the whole content
  */
 public record ObjectBody(Path file, long position, long fileBytes, Buffer tail, List<Part> parts) {
     public ObjectBody {
@@ -15,18 +15,18 @@ public record ObjectBody(Path file, long position, long fileBytes, Buffer tail, 
     }
 
     /**
-     * A piece. Immutable.
+     * One part of an upload. Immutable.
      *
-     * @param crc CRC32C of its bytes
+     * @param crc the CRC32C of its bytes
      */
     public record Part(long sizeBytes, int crc) {}
 
-    /** Bytes of an object that is small. */
+    /** Creates the body of a small object from memory. */
     static ObjectBody of(Buffer bytes) {
         return new ObjectBody(Path.of(""), 0, 0, bytes, List.of(new Part(bytes.length(), Checksums.crc32c(bytes))));
     }
 
-    /** One piece as a body of its own; {@code from} is where it begins in the whole. */
+    /** Returns one part as a separate body. {@code from} is its position in the whole body. */
     ObjectBody piece(Part part, long from) {
         long left = Math.max(0, fileBytes - from);
         long fromFile = Math.min(left, part.sizeBytes());

@@ -16,12 +16,14 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
 /**
- * A bucket: objects are written whole, read in ranges, listed and deleted. What only holds a store up is tried again for some seconds; a
- * failure is a {@link StoreFailure} with a sentence. A write that failed may be done all the same, now or later.
+ * An S3 client for one bucket. It writes whole objects, reads byte ranges, lists and deletes. Transient errors are
+ * retried for a few seconds, and failures surface as a {@link StoreFailure} with a user-facing message. A failed write
+ * may still take effect, now or later.
  *
  * <p>A response is a success only if it passes {@link ResponseCheck}.
  *
- * <p>Thread-safe because it keeps only its request counts and that it is closed. Futures complete on the caller's context.
+ * <p>Thread-safe because its only state is the request counts and the closed flag. Futures complete on the caller's
+ * context.
  */
 public final class ObjectStore {
     private static final int ERROR_BYTES = 64 << 10;
@@ -29,7 +31,7 @@ public final class ObjectStore {
     private static final int LIST_BYTES = 8 << 20;
     private static final long FIRST_PAUSE_MS = 200;
 
-    /** Longest silence of a store, and of a body that is on its way to it. */
+    /** The idle timeout, both for responses and for request bodies being sent. */
     private static final int SILENCE_MS = 60_000;
 
     private final Vertx vertx;
@@ -43,7 +45,7 @@ public final class ObjectStore {
         this(vertx, settings, clock, SILENCE_MS);
     }
 
-    /** One that gives a request up after {@code silenceMs} of silence, or five times that in all. */
+    /** Creates a client that aborts a request after {@code silenceMs} of inactivity, or five times that in total. */
     public ObjectStore(Vertx vertx, StoreSettings settings, Clock clock, int silenceMs) {
         this.vertx = vertx;
         this.settings = settings;
@@ -51,13 +53,13 @@ public final class ObjectStore {
         this.client = new StoreClient(vertx, settings, clock, silenceMs);
     }
 
-    /** An object with its size, and when the store took it, in the store's words. */
+    /** A listed object with its size and its modification time as the object store reports it. */
     public record Listed(String key, long sizeBytes, String modified) {}
 
     /**
-     * A part of a list.
+     * One page of a listing.
      *
-     * @param next how to go on; empty at the end
+     * @param next the continuation token; empty on the last page
      */
     public record Page(List<Listed> objects, String next, String now) {}
 
@@ -76,7 +78,7 @@ public final class ObjectStore {
         return upload(key, ObjectBody.of(bytes));
     }
 
-    /** Writes an object, in parts where it has several. */
+    /** Writes an object, using a multipart upload if the body has several parts. */
     public Future<Void> upload(String key, ObjectBody body) {
         if (body.parts().size() == 1) {
             StoreRequest request = StoreRequest.of(HttpMethod.PUT, key);
@@ -165,14 +167,14 @@ public final class ObjectStore {
 
     // ---- reading
 
-    /** A whole object, of at most {@code maxBytes}. */
+    /** Reads a whole object of at most {@code maxBytes}. */
     public Future<Buffer> read(String key, int maxBytes) {
         StoreRequest request = StoreRequest.of(HttpMethod.GET, key);
         return ask(request, ObjectBody.of(Buffer.buffer()), ERROR_BYTES, maxBytes + ERROR_BYTES)
                 .map(StoreAnswer::body);
     }
 
-    /** Exactly {@code length} bytes of an object from {@code position} on. */
+    /** Reads exactly {@code length} bytes of an object, starting at {@code position}. */
     public Future<Buffer> read(String key, long position, int length) {
         return ask(range(key, position, length), ObjectBody.of(Buffer.buffer()), length, length + ERROR_BYTES)
                 .compose(answer -> answer.body().length() == length
@@ -180,7 +182,10 @@ public final class ObjectStore {
                         : Future.failedFuture(tooShort(key, answer)));
     }
 
-    /** As {@link #read(String, long, int)}, into the first bytes of an array, which is lent until this completes. */
+    /**
+     * Like {@link #read(String, long, int)}, but reads into the start of an array. The caller must not use the array
+     * until the future completes.
+     */
     public Future<Void> read(String key, long position, int length, byte[] into) {
         return settings.pace().admit(length).compose(now -> readNow(key, position, length, into));
     }
@@ -212,7 +217,7 @@ public final class ObjectStore {
                 : StoreErrors.brokeOff(address());
     }
 
-    /** Objects whose keys begin with a prefix, from where a page before has ended. */
+    /** Lists one page of the objects with a key prefix, starting at a continuation token. */
     public Future<Page> list(String prefix, String from) {
         StoreRequest request =
                 StoreRequest.of(HttpMethod.GET, "").asking("list-type", "2").asking("prefix", prefix);
@@ -237,7 +242,7 @@ public final class ObjectStore {
         return listing.first("IsTruncated").equals("false") ? "" : listing.first("NextContinuationToken");
     }
 
-    /** What comes between a prefix and the next slash in the keys that have both. */
+    /** Lists the distinct path segments between the prefix and the next slash. */
     public Future<List<String>> folders(String prefix) {
         return folders(prefix, "", new ArrayList<>());
     }
@@ -262,7 +267,7 @@ public final class ObjectStore {
 
     // ---- deleting
 
-    /** Deletes an object; one that is gone already is deleted. */
+    /** Deletes an object. Succeeds if it does not exist. */
     public Future<Void> delete(String key) {
         return ask(StoreRequest.of(HttpMethod.DELETE, key), ObjectBody.of(Buffer.buffer()))
                 .<Void>mapEmpty()
@@ -308,11 +313,12 @@ public final class ObjectStore {
                 .orElseGet(() -> Future.succeededFuture(response));
     }
 
-    /** The same request sent twice does no harm: what a key names never changes. */
+    /** Retries are idempotent, because the content under a key never changes. */
     private Future<StoreAnswer> again(Supplier<Future<StoreAnswer>> attempt, int number) {
         long beganMs = clock.monotonicMs();
         return attempt.get().recover(failed -> {
-            boolean hung = clock.monotonicMs() - beganMs >= SILENCE_MS; // Other work has waited long enough for this.
+            boolean hung = clock.monotonicMs() - beganMs
+                    >= SILENCE_MS; // Do not retry after a hang, which has already delayed other work.
             if (closed || hung || number >= settings.attempts() || !StoreFailure.temporary(failed)) {
                 return Future.failedFuture(failed);
             }
@@ -324,7 +330,7 @@ public final class ObjectStore {
         });
     }
 
-    /** Ends what is under way, and tries nothing again. */
+    /** Aborts in-flight requests and disables retries. */
     public Future<Void> close() {
         closed = true;
         return client.close();

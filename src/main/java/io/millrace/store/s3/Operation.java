@@ -11,7 +11,7 @@ enum Operation {
     GET_OBJECT,
     GET_RANGE,
     LIST,
-    /** Of an object or of an unfinished upload. */
+    /** Deletes an object or aborts a multipart upload. */
     DELETE;
 
     static Operation of(StoreRequest request) {

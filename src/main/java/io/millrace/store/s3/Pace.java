@@ -2,11 +2,14 @@ package io.millrace.store.s3;
 
 import io.vertx.core.Future;
 
-/** Holds records back on their way to or from a store, so that they leave room for others. Thread-safe in every implementation. */
+/**
+ * Throttles transfers to or from remote storage to leave bandwidth for other traffic. Implementations must be
+ * thread-safe.
+ */
 @FunctionalInterface
 public interface Pace {
     Pace FREE = bytes -> Future.succeededFuture();
 
-    /** Completes when so many bytes may go. */
+    /** Completes when the given number of bytes may be transferred. */
     Future<Void> admit(long bytes);
 }

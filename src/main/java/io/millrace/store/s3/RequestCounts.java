@@ -17,7 +17,10 @@ public record RequestCounts(long writes, long lists, long reads, long deletes) {
         };
     }
 
-    /** At the prices of 1,000 requests. A listing costs as much as a write, and a deletion nothing, as at AWS. */
+    /**
+     * Returns the cost, given prices per 1,000 requests. As on AWS, a listing costs as much as a write and a deletion
+     * is free.
+     */
     public double cost(double writePrice, double readPrice) {
         return ((writes + lists) * writePrice + reads * readPrice) / 1_000;
     }

@@ -23,7 +23,7 @@ public final class RequestRate {
         this.oldest = new Sample(clock.monotonicMs(), total.get());
     }
 
-    /** To be called every few seconds. */
+    /** Takes a sample. Call every few seconds. */
     public void sample() {
         long nowMs = clock.monotonicMs();
         samples.addLast(new Sample(nowMs, total.get()));
@@ -36,7 +36,7 @@ public final class RequestRate {
         return total.get();
     }
 
-    /** The time that the projection is based on; shorter than an hour after a start. */
+    /** Returns the window that the projection is based on, which is less than an hour after a start. */
     public long windowMs() {
         return Math.max(1, clock.monotonicMs() - oldest.atMs());
     }

@@ -15,7 +15,10 @@ final class ResponseCheck {
         return XmlFields.rootOf(response.body()).equals("Error");
     }
 
-    /** What is wrong with the content, as a noun phrase; empty if it is as expected. The length of a range is the caller's to check. */
+    /**
+     * Describes unexpected content as a noun phrase, or returns empty if the content is valid. The caller checks the
+     * length of a range.
+     */
     static Optional<String> defect(StoreRequest request, StoreAnswer response) {
         return switch (Operation.of(request)) {
             case PUT_OBJECT -> noBody(response).or(() -> checksum(request, response));

@@ -16,11 +16,11 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Signs requests by AWS's Signature Version 4. The bytes of a body are not part of it: a checksum of their own protects them, which costs
- * a fiftieth. Stateless.
+ * Signs requests with AWS Signature Version 4. The payload is not signed; a separate checksum protects it at a fiftieth
+ * of the cost. Stateless.
  */
 final class Signature {
-    /** In the place of a body's hash. */
+    /** Sent in place of the payload hash. */
     static final String UNSIGNED = "UNSIGNED-PAYLOAD";
 
     private static final DateTimeFormatter TIME =
@@ -30,7 +30,7 @@ final class Signature {
 
     private Signature() {}
 
-    /** The headers to send: those given, and what proves who sends them. */
+    /** Returns the request's headers plus the authentication headers. */
     static SortedMap<String, String> sign(
             StoreRequest request, StoreAddress address, Credentials credentials, Instant now) {
         String time = TIME.format(now);
@@ -66,7 +66,7 @@ final class Signature {
         return headers;
     }
 
-    /** The query as it is signed and sent. */
+    /** Returns the canonical query string, which is both signed and sent. */
     static String query(Map<String, String> query) {
         return new TreeMap<>(query)
                 .entrySet().stream()
@@ -74,7 +74,7 @@ final class Signature {
                         .collect(Collectors.joining("&"));
     }
 
-    /** Every byte that has a meaning in addresses as %XX. */
+    /** Percent-encodes every byte that is not unreserved in a URI. */
     static String encode(String text, boolean keepSlashes) {
         StringBuilder encoded = new StringBuilder(text.length() + 16);
         for (byte letter : text.getBytes(UTF_8)) {

@@ -4,13 +4,14 @@ import java.net.URI;
 import java.util.Locale;
 
 /**
- * Where a bucket is. Immutable.
+ * The location of a bucket. Immutable.
  *
- * @param endpoint scheme, host and port of the store
- * @param pathStyle whether the bucket is the beginning of the path, as most stores but AWS want it, and not of the host's name
+ * @param endpoint the scheme, host and port of the object store
+ * @param pathStyle whether to use path-style addressing, as most object stores other than AWS expect, instead of
+ *     virtual-hosted style
  */
 public record StoreAddress(URI endpoint, String region, String bucket, boolean pathStyle) {
-    /** Host of the requests, with the port where it is not the usual one. */
+    /** Returns the Host header, which includes the port unless it is the default. */
     String hostHeader() {
         return usualPort() ? host() : host() + ":" + port();
     }
@@ -31,13 +32,13 @@ public record StoreAddress(URI endpoint, String region, String bucket, boolean p
         return port() == (tls() ? 443 : 80);
     }
 
-    /** Path of an object, or of the bucket for an empty key; encoded as it is signed. */
+    /** Returns the canonically encoded path of an object, or of the bucket if the key is empty. */
     String path(String key) {
         return (pathStyle ? "/" + Signature.encode(bucket, false) : "")
                 + (key.isEmpty() && pathStyle ? "" : "/" + Signature.encode(key, true));
     }
 
-    /** For sentences. */
+    /** Returns the form used in messages. */
     @Override
     public String toString() {
         return "bucket " + bucket + " at " + endpoint;

@@ -3,13 +3,13 @@ package io.millrace.store.s3;
 import io.vertx.core.MultiMap;
 import io.vertx.core.buffer.Buffer;
 
-/** What a store answered, whatever it was. Immutable by agreement. */
+/** An HTTP response from the object store, with any status. Effectively immutable. */
 record StoreAnswer(int status, MultiMap headers, Buffer body) {
     boolean done() {
         return status / 100 == 2;
     }
 
-    /** Whether its end can be told from that of its connection. */
+    /** Returns whether the end of the body can be distinguished from a closed connection. */
     boolean isFramed() {
         return headers.contains("content-length") || headers.contains("transfer-encoding");
     }

@@ -17,14 +17,12 @@ import java.time.Instant;
 import java.util.SortedMap;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Sends single requests to a store and reads their answers. Thread-safe because its client is.
- */
+/** Sends single HTTP requests to the object store and reads the responses. Thread-safe because its HTTP client is. */
 final class StoreClient {
     private static final int CONNECT_TIMEOUT_MS = 10_000;
-    /** How many times the longest silence a request may take as a whole, once it has a connection. */
+    /** The total timeout of a request once it has a connection, as a multiple of the idle timeout. */
     private static final int MOST_SILENCES = 5;
-    /** Requests that wait for a connection. */
+    /** The maximum number of requests waiting for a connection. */
     private static final int MOST_WAITING = 10_000;
 
     private static final int PIECE_BYTES = 1 << 20;
@@ -35,7 +33,7 @@ final class StoreClient {
     private final int silenceMs;
     private final HttpClient client;
 
-    /** Gives a connection up on which nothing has moved for {@code silenceMs}. */
+    /** Creates a client that closes a connection after {@code silenceMs} of inactivity. */
     StoreClient(Vertx vertx, StoreSettings settings, Clock clock, int silenceMs) {
         this.files = new FileFeed(vertx, settings.connections());
         this.settings = settings;
@@ -44,12 +42,12 @@ final class StoreClient {
         HttpClientOptions options = new HttpClientOptions()
                 .setConnectTimeout(CONNECT_TIMEOUT_MS)
                 .setKeepAliveTimeout(20)
-                .setIdleTimeout(silenceMs) // That of a request ends with the head of its answer.
+                .setIdleTimeout(silenceMs) // The per-request idle timeout ends at the response headers.
                 .setIdleTimeoutUnit(TimeUnit.MILLISECONDS)
-                .setMaxChunkSize(PIECE_BYTES) // Else each 8 KB of an answer take the whole way through the client.
+                .setMaxChunkSize(PIECE_BYTES) // Otherwise every 8 KB passes through the whole pipeline.
                 .setDecompressionSupported(false);
         if (settings.address().tls() && OpenSSLEngineOptions.isAvailable()) {
-            options.setSslEngineOptions(new OpenSSLEngineOptions()); // The JDK's own would take a core for 20 MB/s.
+            options.setSslEngineOptions(new OpenSSLEngineOptions()); // The JDK engine needs a full core for 20 MB/s.
         }
         settings.trust().map(TrustOptions::wrap).ifPresent(options::setTrustOptions);
         this.client = vertx.createHttpClient(
@@ -57,12 +55,12 @@ final class StoreClient {
                 new PoolOptions().setHttp1MaxSize(settings.connections()).setMaxWaitQueueSize(MOST_WAITING));
     }
 
-    /** Sends a request; whatever the store answers is an answer. */
+    /** Sends a request. The future succeeds for any HTTP status. */
     Future<StoreAnswer> send(StoreRequest request, ObjectBody body, Intake intake) {
         StoreAddress address = settings.address();
         SortedMap<String, String> headers =
                 Signature.sign(request, address, settings.credentials().get(), Instant.ofEpochMilli(clock.nowMs()));
-        headers.remove("host"); // The client says it, in the same words.
+        headers.remove("host"); // The HTTP client sets the same value.
         String query = Signature.query(request.query());
         RequestOptions options = new RequestOptions()
                 .setMethod(request.method())
@@ -80,10 +78,10 @@ final class StoreClient {
                 .onComplete(done -> intake.end());
     }
 
-    /** The answer may come before the body is through: a store that refuses says so at once. */
+    /** The response may arrive before the body is fully sent, because the server can reject a request early. */
     private Future<StoreAnswer> answer(HttpClientRequest open, ObjectBody body, Intake intake) {
-        open.exceptionHandler(told -> {}); // By the response, too.
-        open.connection().exceptionHandler(told -> {}); // The same.
+        open.exceptionHandler(told -> {}); // The response reports the failure too.
+        open.connection().exceptionHandler(told -> {}); // Likewise.
         AnswerTap.divert(open, intake);
         Future<Void> sent = files.send(body, open).onFailure(failed -> open.reset(0, failed));
         return open.response()
@@ -93,10 +91,10 @@ final class StoreClient {
                         Future.failedFuture(sent.cause() instanceof UncheckedIOException ofFile ? ofFile : failed))
                 .onSuccess(answer -> {
                     if (!answer.done() && !sent.isComplete()) {
-                        open.connection().close(); // The rest is not wanted, and a reset would leave it open.
+                        open.connection().close(); // Drop the unsent body. A reset would leave the connection open.
                     }
                 })
-                .onFailure(failed -> open.reset(0, failed)); // Else an answer that trickles would keep its connection.
+                .onFailure(failed -> open.reset(0, failed)); // Otherwise a slow response would hold its connection.
     }
 
     private static Future<StoreAnswer> read(HttpClientResponse response, Intake intake) {

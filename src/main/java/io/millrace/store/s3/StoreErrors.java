@@ -10,7 +10,7 @@ import java.util.Locale;
 import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLException;
 
-/** Says in a sentence what a store does not like, and what to do. Stateless. */
+/** Translates S3 errors into {@link StoreFailure}s whose messages state the cause and the remedy. Stateless. */
 final class StoreErrors {
     private StoreErrors() {}
 
@@ -163,7 +163,7 @@ final class StoreErrors {
                 said);
     }
 
-    /** An answer about one object may be one about that object alone. */
+    /** An error for a request with an object key may be specific to that object. */
     private static StoreFailure inDoubt(StoreFailure failure, StoreRequest request, String object, String said) {
         return request.key().isEmpty()
                 ? failure
@@ -198,10 +198,13 @@ final class StoreErrors {
                         + ") sent an incomplete response: the connection was closed or timed out.");
     }
 
-    /** For a request that got no answer. A store may hang on some objects alone, as Ceph does while the disks that have them are away. */
+    /**
+     * For a request that received no response. An object store may hang on only some objects, as Ceph does while their
+     * disks are down.
+     */
     static StoreFailure silent(StoreAddress address, StoreRequest request, Throwable cause) {
         StoreFailure failure = silent(address, cause);
-        // Deletions would go on to the next object, and wait as long for each.
+        // Exclude deletions, which would move on to the next object and time out on each one.
         boolean mayBeAlone = !request.key().isEmpty() && !request.method().equals(HttpMethod.DELETE);
         return mayBeAlone && !(cause instanceof StoreFailure)
                 ? failure.unlessAlone("Object " + request.key() + " in " + address + ": the " + deed(request)

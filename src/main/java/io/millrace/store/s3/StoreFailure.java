@@ -2,17 +2,20 @@ package io.millrace.store.s3;
 
 import java.util.Optional;
 
-/** A request that came to nothing, with a sentence for people. Immutable. */
+/** A failed request to remote storage, with a user-facing message. Immutable. */
 public final class StoreFailure extends RuntimeException {
-    /** What it means for whoever asked. */
+    /** Classifies the failure for the caller. */
     public enum Kind {
-        /** There is no such object or bucket. */
+        /** The object does not exist. */
         MISSING,
-        /** The object is there and cannot be what was written, or lies where nobody can read it. */
+        /** The object exists, but is corrupt or in a storage class that cannot be read. */
         SPOILT,
-        /** The store says no and will go on to: wrong keys, no rights, no such bucket. */
+        /**
+         * The request was rejected and a retry will not help: invalid credentials, missing permissions, or no such
+         * bucket.
+         */
         REFUSED,
-        /** Something holds it up: it may be done or not, and may work the next time. */
+        /** A transient failure. The request may or may not have taken effect, and a retry may succeed. */
         TEMPORARY
     }
 
@@ -20,7 +23,7 @@ public final class StoreFailure extends RuntimeException {
     private final String sentence;
     private final boolean ofObject;
 
-    /** What to say where the store does as it is asked with other objects; empty where that is clear without asking. */
+    /** The message to use if requests for other objects succeed; empty if the scope of the failure is already known. */
     private final String alone;
 
     StoreFailure(Kind kind, String sentence) {
@@ -35,22 +38,25 @@ public final class StoreFailure extends RuntimeException {
         this.alone = alone;
     }
 
-    /** For an object that came, and is not what was written. */
+    /** Creates the failure for an object that was downloaded but is corrupt. */
     public static StoreFailure spoilt(String sentence) {
         return new StoreFailure(Kind.SPOILT, sentence);
     }
 
-    /** For a store that answers, and not as a store must. */
+    /** Creates the failure for an object store that responds but lacks required behavior. */
     public static StoreFailure unfit(String sentence) {
         return new StoreFailure(Kind.REFUSED, sentence);
     }
 
-    /** The same from an answer about one object, which alone does not tell whether others fare better; they make it this sentence. */
+    /**
+     * Returns this failure marked as possibly specific to one object, with the message to use if other objects turn out
+     * to be accessible.
+     */
     StoreFailure unlessAlone(String sentenceOfObject) {
         return new StoreFailure(kind, sentence, false, sentenceOfObject);
     }
 
-    /** What happened, and what to do. */
+    /** Returns the message, which states the cause and the remedy. */
     public String sentence() {
         return sentence;
     }
@@ -59,22 +65,22 @@ public final class StoreFailure extends RuntimeException {
         return kind;
     }
 
-    /** What this is if the store does as it is asked with other objects; empty where they make no difference. */
+    /** Returns the failure to report if requests for other objects succeed, or empty if that makes no difference. */
     public Optional<StoreFailure> alone() {
         return alone.isEmpty() ? Optional.empty() : Optional.of(new StoreFailure(kind, alone, true, ""));
     }
 
-    /** Whether a failure says that an object is not there. */
+    /** Returns whether the failure means that the object does not exist. */
     public static boolean missing(Throwable failure) {
         return failure instanceof StoreFailure said && said.kind == Kind.MISSING;
     }
 
-    /** Whether a failure may be gone the next time. */
+    /** Returns whether the failure is retriable. */
     public static boolean temporary(Throwable failure) {
         return failure instanceof StoreFailure said && said.kind == Kind.TEMPORARY;
     }
 
-    /** Whether a failure is about one object, and says nothing about the store. */
+    /** Returns whether the failure is specific to one object and says nothing about the health of remote storage. */
     public static boolean ofObject(Throwable failure) {
         return failure instanceof StoreFailure said && said.ofObject;
     }

@@ -5,9 +5,9 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * One request about an object, or about the bucket where the key is empty. Immutable.
+ * A request for an object, or for the bucket if the key is empty. Immutable.
  *
- * @param headers with names in lower case
+ * @param headers the headers, with lower-case names
  */
 record StoreRequest(HttpMethod method, String key, Map<String, String> query, Map<String, String> headers) {
     StoreRequest {

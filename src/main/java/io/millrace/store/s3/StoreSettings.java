@@ -5,13 +5,13 @@ import java.util.function.Supplier;
 import javax.net.ssl.TrustManagerFactory;
 
 /**
- * How to reach a store. Immutable.
+ * The settings of an S3 client. Immutable.
  *
- * @param credentials asked before each request, because a file of them may change
- * @param partBytes size of the pieces of large objects; stores want at least 5 MiB
- * @param connections most at the same time
- * @param pace of uploads
- * @param trust who may vouch for the store; empty: those that the JDK knows
+ * @param credentials queried before each request, because the credentials file may change
+ * @param partBytes the part size of multipart uploads; S3 requires at least 5 MiB
+ * @param connections the maximum number of concurrent connections
+ * @param pace the transfer throttle
+ * @param trust the trusted CAs; empty for the JDK's default truststore
  */
 public record StoreSettings(
         StoreAddress address,

@@ -13,7 +13,7 @@ import javax.xml.stream.XMLStreamConstants;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
 
-/** The texts of an answer in XML by the names of their elements. Immutable. */
+/** The text values of an XML response, by element name. Immutable. */
 record XmlFields(String root, Map<String, List<String>> texts) {
     private static final XmlFields NONE = new XmlFields("", Map.of());
     private static final int START_BYTES = 4096;
@@ -39,7 +39,7 @@ record XmlFields(String root, Map<String, List<String>> texts) {
         return from;
     }
 
-    /** What can be read of an answer; nothing of one that is no XML. */
+    /** Parses as much of the body as possible. The result has no fields if the body is not XML. */
     static XmlFields of(Buffer body) {
         Map<String, List<String>> texts = new HashMap<>();
         String root = "";
@@ -74,7 +74,7 @@ record XmlFields(String root, Map<String, List<String>> texts) {
         return texts.getOrDefault(name, List.of());
     }
 
-    /** The first text of a name, or an empty one. */
+    /** Returns the text of the first element with the name, or an empty string. */
     String first(String name) {
         List<String> found = all(name);
         return found.isEmpty() ? "" : found.get(0);

@@ -1,6 +1,6 @@
 /**
- * A client for object stores that speak S3, over Vert.x: signing, requests, uploads in parts, retries. It goes to the address it is given
- * and nowhere else. May use common.
+ * A Vert.x client for S3-compatible object stores, with request signing, multipart uploads and retries. It connects
+ * only to the configured endpoint. May use common.
  */
 @NullMarked
 package io.millrace.store.s3;

@@ -42,9 +42,9 @@ public final class BackupCleanup {
     }
 
     /**
-     * Does what is due; to be called after a successful round.
+     * Runs the cleanup that is due. Call after a successful round.
      *
-     * @param removedNode true for a node that has left the cluster; always false except on the controller
+     * @param removedNode true for a broker that has left the cluster; always false except on the controller
      */
     public Future<Void> run(Predicate<TopicId> topicExists, IntPredicate removedNode) {
         long nowMs = tools.clock().monotonicMs();
@@ -85,7 +85,7 @@ public final class BackupCleanup {
                                     }
                                     return index;
                                 })
-                                // Its node has replaced it since the listing; what it holds counts at the next check.
+                                // Its broker replaced the index after the listing. The next check reads the new one.
                                 .recover(failure -> StoreFailure.missing(failure)
                                         ? Future.succeededFuture()
                                         : Future.failedFuture(failure)))

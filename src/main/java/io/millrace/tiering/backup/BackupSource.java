@@ -5,7 +5,7 @@ import io.millrace.store.BackupBundle;
 import java.io.IOException;
 import java.util.Optional;
 
-/** The committed part of a log that this node leads, as it was at the start of a backup round. */
+/** The committed part of a log that this broker leads, as of the start of a backup round. */
 public interface BackupSource {
     TierKey key();
 
@@ -13,13 +13,16 @@ public interface BackupSource {
 
     long startOffset();
 
-    /** Exclusive. */
+    /** Returns the end offset, exclusive. */
     long endOffset();
 
     long sizeBytes();
 
     long deleteRetentionMs();
 
-    /** Whole batches from an offset on, at least one; empty if compaction has removed all that were left. Blocks on the disk. */
+    /**
+     * Reads at least one whole batch starting at the offset, or returns empty if compaction has removed all remaining
+     * batches. Blocks on disk I/O.
+     */
     Optional<BackupBundle.Slice> read(long fromOffset, int maxBytes) throws IOException;
 }

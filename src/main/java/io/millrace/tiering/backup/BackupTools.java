@@ -8,9 +8,9 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
- * What the backups of a node need. Immutable.
+ * The dependencies of a broker's backups. Immutable.
  *
- * @param mayDelete false while another process may be running as this node
+ * @param mayDelete false while another process may be running with this node ID
  */
 public record BackupTools(
         int nodeId,

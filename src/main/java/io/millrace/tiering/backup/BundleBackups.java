@@ -62,7 +62,10 @@ public final class BundleBackups {
         this.tools = tools;
     }
 
-    /** Backs up what is new in the logs. The result has the logs that could not be read; the round fails if the bucket cannot be used. */
+    /**
+     * Backs up the new records of the logs. The result contains the logs that could not be read. Fails if the bucket is
+     * unavailable.
+     */
     public Future<Map<TierKey, Exception>> round(List<? extends BackupSource> logs) {
         long startMs = tools.clock().monotonicMs();
         Map<TierKey, Exception> failures = new HashMap<>();
@@ -208,7 +211,9 @@ public final class BundleBackups {
                 key -> tools.store().ask(store -> store.delete(key)).andThen(result -> {
                     written.remove(key);
                     if (result.failed()) {
-                        written.add(key); // Last in the next round, so that a locked object does not block the others.
+                        written.add(
+                                key); // Retry it last in the next round, so that a locked object does not block the
+                                      // others.
                     }
                 }));
     }

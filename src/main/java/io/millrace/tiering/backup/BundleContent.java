@@ -11,10 +11,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What was read from the logs for one bundle. Immutable by agreement.
+ * The data read from the logs for one bundle. Effectively immutable.
  *
  * @param reached the offset up to which each log was read
- * @param failures logs that could not be read, which does not stop the others
+ * @param failures the logs that could not be read; they do not block the others
  */
 record BundleContent(
         List<BackupBundle.Slice> slices, Map<BackupSource, Long> reached, Map<TierKey, Exception> failures) {

@@ -14,9 +14,9 @@ import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The records of a hosted partition that neither an election nor a crash of this node can take back. Immutable. */
+/** The records of a hosted partition that survive both a leader election and a crash of this broker. Immutable. */
 public record CommittedLog(HostedPartition hosted, int leaderEpoch, LogPosition end) implements BackupSource {
-    /** Empty if this node does not lead the partition. */
+    /** Returns the committed log, or empty if this broker does not lead the partition. */
     public static Optional<CommittedLog> of(HostedPartition hosted) {
         PartitionSnapshot snapshot = hosted.snapshot();
         if (snapshot.closed().isPresent()) {

@@ -15,14 +15,14 @@ public final class NodeIndexes {
 
     private NodeIndexes() {}
 
-    /** The key of the newest index of each node among some keys. */
+    /** Returns the newest index key of each broker among the given keys. */
     public static Map<Integer, String> newest(Collection<String> keys) {
         Map<Integer, String> newest = new TreeMap<>();
         keys.stream().sorted().forEach(key -> NodeObject.of(key).ifPresent(object -> newest.put(object.nodeId(), key)));
         return newest;
     }
 
-    /** Fails with a {@link StoreFailure} about the object if it is corrupt. */
+    /** Reads an index. Fails with an object-specific {@link StoreFailure} if it is corrupt. */
     public static Future<BackupIndex> read(StoreRequests store, String key) {
         return store.ask(open -> open.read(key, MAX_BYTES)).compose(bytes -> {
             try {

@@ -13,12 +13,15 @@ import java.util.function.Supplier;
 public final class Steps {
     private Steps() {}
 
-    /** The future of a step; a failed one if the step throws. */
+    /** Runs the step and returns its future, or a failed future if the step throws. */
     public static <T> Future<T> guarded(Supplier<Future<T>> step) {
         return Future.succeededFuture().compose(start -> step.get());
     }
 
-    /** Runs a step for one item after the other, up to the first failure. The stack does not grow with the number of items. */
+    /**
+     * Runs a step for each item sequentially, up to the first failure. The stack does not grow with the number of
+     * items.
+     */
     public static <T> Future<Void> forEach(Collection<T> items, Function<T, Future<?>> step) {
         Iterator<T> left = List.copyOf(items).iterator();
         return repeatWhile(left::hasNext, () -> step.apply(left.next()));

@@ -9,7 +9,7 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** Sends requests to the bucket; a node's implementation also tracks the health of the store. */
+/** Sends requests to the bucket. The broker's implementation also tracks the health of remote storage. */
 public interface StoreRequests {
     <T> Future<T> ask(Function<ObjectStore, Future<T>> request);
 
@@ -31,7 +31,7 @@ public interface StoreRequests {
                 .map(sizes);
     }
 
-    /** Sends requests directly. */
+    /** Returns an implementation that sends requests without health tracking. */
     static StoreRequests to(ObjectStore store) {
         return new StoreRequests() {
             @Override

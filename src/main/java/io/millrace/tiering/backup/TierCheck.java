@@ -48,7 +48,7 @@ public final class TierCheck {
                         .toList());
     }
 
-    /** A line for each range of offsets that cannot be read; fails if the bucket cannot be used. */
+    /** Returns a line for each unreadable offset range. Fails if the bucket is unavailable. */
     public static Future<List<String>> missing(StoreRequests store, String folder, TierMark mark) {
         if (mark.isEmpty()) {
             return Future.succeededFuture(List.of());
