@@ -8,15 +8,15 @@ import java.util.Base64;
 import java.util.Map;
 
 /**
- * How the value of a field is read and put down as text. Texts, bytes and lists have their length + 1 in front, 0 for null.
- * Stateless.
+ * Decodes the value of a record field into text. Strings, bytes and arrays are prefixed with their length + 1, or 0 for
+ * null. Stateless.
  */
 @FunctionalInterface
 interface FieldType {
-    /** Reads the value of the field {@code path} into {@code fields}; nothing is put there for null. */
+    /** Reads the value of the field {@code path} into {@code fields}. A null value adds no entry. */
     void read(ByteBuffer in, String path, Map<String, String> fields) throws CorruptRecordException;
 
-    /** A type by the name that the table of kinds uses; {@code []} behind it makes a list. */
+    /** Returns the type with this name in the record schema table. A {@code []} suffix denotes an array. */
     static FieldType of(String name) {
         if (name.endsWith("[]")) {
             return listOf(of(name.substring(0, name.length() - 2)));
@@ -59,14 +59,14 @@ interface FieldType {
         }
     }
 
-    /** Whom a quota is for: a type, and a name that is null for everybody who has no quota of their own. */
+    /** Reads a quota entity: a type and a name, which is null for the default entity. */
     private static void entity(ByteBuffer in, String path, Map<String, String> fields) throws CorruptRecordException {
         text(in, path + ".EntityType", fields);
         text(in, path + ".EntityName", fields);
         tagged(in, Map.of(), fields);
     }
 
-    /** Reads fields that are there only where they say something, each with a tag and its size; unknown ones are passed over. */
+    /** Reads tagged fields, which are optional and each prefixed with a tag and a size. Unknown tags are skipped. */
     static void tagged(ByteBuffer in, Map<Integer, RecordKind.Field> known, Map<String, String> fields)
             throws CorruptRecordException {
         int count = number(in);
@@ -79,7 +79,7 @@ interface FieldType {
         }
     }
 
-    /** A number without a sign of up to 5 bytes, 7 bits each, the low ones first. */
+    /** Reads an unsigned varint: up to 5 bytes of 7 bits each, least significant first. */
     static int number(ByteBuffer in) throws CorruptRecordException {
         int number = 0;
         for (int shift = 0; shift < Integer.SIZE; shift += 7) {

@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * All that a Kafka's metadata log says of what was there when the Kafka ended. Immutable.
+ * The state in Kafka's metadata log at the time Kafka stopped. Immutable.
  *
- * @param source which state of the log this is: other files or sizes mean that Kafka has run since
- * @param topics with the settings, leaders, epochs and replicas that they had there
- * @param settings of everything but topics
- * @param nextProducerId first producer id that was never given away
- * @param others records that say something else, one for each thing that was there
+ * @param source a fingerprint of the log; different files or sizes mean that Kafka has run since
+ * @param topics the topics with the configs, leaders, epochs and replicas that they had in Kafka
+ * @param settings the configs of all resources other than topics
+ * @param nextProducerId the first producer ID that was never allocated
+ * @param others all other records, one per live entity
  */
 public record KafkaMetadata(
         String source,
@@ -27,7 +27,7 @@ public record KafkaMetadata(
         others = List.copyOf(others);
     }
 
-    /** Partitions whose records are on other brokers only; none where the broker was alone. */
+    /** Returns the partitions whose data is only on other brokers; none for a single-broker cluster. */
     public List<TopicPartition> notOn(int broker) {
         return topics.stream()
                 .flatMap(topic -> topic.partitions().stream()
@@ -37,10 +37,10 @@ public record KafkaMetadata(
     }
 
     /**
-     * Whose settings these are.
+     * The resource that configs belong to.
      *
-     * @param type Kafka's number for the kind of resource
-     * @param name empty for the settings of all brokers
+     * @param type Kafka's code for the resource type
+     * @param name empty for the cluster-wide broker defaults
      */
     public record Owner(int type, String name) {
         static final int TOPIC = 2;

@@ -18,8 +18,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The metadata log that a node of Apache Kafka leaves in its data directory: the latest snapshot and what follows it. Immutable;
- * the files are read when {@link #read} is called.
+ * The KRaft metadata log in an Apache Kafka data directory: the latest snapshot and the records after it. Immutable.
+ * The files are read when {@link #read} is called.
  *
  * @param directory {@code __cluster_metadata-0}
  */
@@ -29,10 +29,10 @@ public record KafkaMetadataLog(Path directory, List<Path> snapshots, List<Path> 
     private static final Pattern SEGMENT = Pattern.compile("\\d{20}\\.log");
     private static final int OFFSET_DIGITS = 20;
 
-    /** Kafka's controllers write 8 MB at most. */
+    /** Kafka's controllers write batches of at most 8 MB. */
     private static final int MAX_BATCH_BYTES = 64 << 20;
 
-    /** The log in one of Kafka's directories; empty when no Kafka with its own controllers has used it for that. */
+    /** Finds the metadata log in a Kafka log directory; empty if the directory has no KRaft metadata. */
     public static Optional<KafkaMetadataLog> in(Path logDirectory) throws IOException {
         Path directory = logDirectory.resolve(NAME);
         if (!Files.isDirectory(directory)) {
@@ -51,12 +51,12 @@ public record KafkaMetadataLog(Path directory, List<Path> snapshots, List<Path> 
         }
     }
 
-    /** Which state of the log this is: a Kafka that runs on it makes other files or longer ones. */
+    /** Returns a fingerprint of the log. It changes when Kafka runs, because Kafka adds or extends files. */
     public String state() throws IOException {
         return state(0);
     }
 
-    /** The state when the last segment has become longer. */
+    /** Returns the fingerprint that the log will have after bytes are appended to its last segment. */
     String state(int addedBytes) throws IOException {
         StringBuilder state = new StringBuilder();
         for (List<Path> files : List.of(snapshots, segments)) {
@@ -70,9 +70,9 @@ public record KafkaMetadataLog(Path directory, List<Path> snapshots, List<Path> 
     }
 
     /**
-     * Reads it as Kafka does at its start.
+     * Replays the log as Kafka does at startup.
      *
-     * @throws CorruptRecordException when something is damaged or not understood; the message says where
+     * @throws CorruptRecordException if data is corrupt or unsupported; the message says where
      */
     public KafkaMetadata read() throws IOException, CorruptRecordException {
         MetadataReplay replay = new MetadataReplay();
@@ -125,13 +125,13 @@ public record KafkaMetadataLog(Path directory, List<Path> snapshots, List<Path> 
         });
     }
 
-    /** What is done with each batch of a file. */
+    /** A callback for each batch in a file. */
     @FunctionalInterface
     interface BatchReader {
         void read(RecordBatch batch) throws CorruptRecordException;
     }
 
-    /** Hands over the batches that {@code file} holds; false when it stopped at one that is not whole. */
+    /** Passes each batch in {@code file} to the reader. Returns false if it stopped at an incomplete batch. */
     static boolean read(Path file, BatchReader reader) throws IOException, CorruptRecordException {
         RecordBatch batch = new RecordBatch();
         try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {

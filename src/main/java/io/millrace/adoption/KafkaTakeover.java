@@ -35,13 +35,13 @@ import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 
 /**
- * Decides what a standalone node's metadata learns from that of the Kafka whose directory it has: all of it, when the Kafka ran
- * last. Confined to one decision.
+ * Computes the changes that import Kafka's metadata into a standalone broker running on Kafka's data directory. If
+ * Kafka was the last to run, everything is imported. Confined to one decision.
  */
 public final class KafkaTakeover {
     /**
-     * Producer ids that are left to the Kafka, which goes on at its own next one when it has the directory back: it must not give
-     * away those of producers from here. At a hundred a second they last for three hundred years.
+     * The number of producer IDs reserved for Kafka. After a rollback Kafka resumes from its own next ID, and must not
+     * reach the IDs allocated here. At 100 per second, the reserve lasts 300 years.
      */
     static final long LEFT_TO_KAFKA = 1L << 40;
 
@@ -51,7 +51,9 @@ public final class KafkaTakeover {
     private final KafkaMetadata kafka;
     private final int nodeId;
 
-    /** Millrace ran last, with a version that took over topics alone: what was changed here since is the stronger. */
+    /**
+     * Whether Millrace ran last, in a version that imported only topics. Local changes made since then take precedence.
+     */
     private final boolean completing;
 
     private final List<MetadataChange> changes = new ArrayList<>();
@@ -65,7 +67,7 @@ public final class KafkaTakeover {
         this.kept = new ArrayList<>(kafka.others());
     }
 
-    /** The changes, with what is kept without a meaning as the reply. */
+    /** Returns the changes. The reply is the metadata that is retained without being interpreted. */
     public static Decision<KafkaLegacy> decide(ClusterState state, KafkaMetadata kafka, int nodeId) {
         KafkaTakeover takeover = new KafkaTakeover(state, kafka, nodeId);
         takeover.deleteWhatKafkaDeleted();
@@ -77,14 +79,17 @@ public final class KafkaTakeover {
         return new Decision<>(takeover.changes, legacy);
     }
 
-    /** Ids of the topics that a Kafka knew at the last takeover. */
+    /** Returns the IDs of the topics that Kafka had at the last import. */
     public static Set<TopicId> topics(KafkaLegacy legacy) {
         return legacy.records(TOPIC_RECORD).stream()
                 .flatMap(record -> TopicId.parse(record.text("TopicId")).stream())
                 .collect(Collectors.toSet());
     }
 
-    /** Topics that a Kafka knew at the last takeover and does not know any more; those that were made here it never knew. */
+    /**
+     * Deletes the topics that Kafka had at the last import but no longer has. Topics created here were never known to
+     * Kafka and are kept.
+     */
     private void deleteWhatKafkaDeleted() {
         Set<TopicId> gone = new HashSet<>(topics(state.legacy()));
         kafka.topics().forEach(topic -> gone.remove(topic.id()));
@@ -137,7 +142,7 @@ public final class KafkaTakeover {
         }
     }
 
-    /** The partition under this node alone, in the epoch behind {@code lastEpoch}. */
+    /** Returns the partition with this broker as its only replica, in the leader epoch after {@code lastEpoch}. */
     private PartitionRegistration here(PartitionRegistration theirs, int lastEpoch) {
         return new PartitionRegistration(
                 theirs.partition(),
@@ -190,7 +195,7 @@ public final class KafkaTakeover {
                 .isPresent();
     }
 
-    /** The settings that mean something here; the others are kept as they are. */
+    /** Returns the supported configs. The others are retained unchanged. */
     private Map<String, String> usable(Owner owner, Map<String, String> theirs, BiPredicate<String, String> known) {
         Map<String, String> usable = new HashMap<>();
         theirs.forEach((key, value) -> {

@@ -17,9 +17,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Applies the records of a Kafka's metadata one after the other, as its controller does. Confined to the read of one log. */
+/** Replays Kafka's metadata records in order, as Kafka's controller does. Confined to the reading of one log. */
 final class MetadataReplay {
-    /** A change of a partition that names this leader leaves the one there is. */
+    /** The leader value in a partition change record that means no leader change. */
     private static final int SAME_LEADER = -2;
 
     private final Map<TopicId, String> names = new LinkedHashMap<>();
@@ -28,7 +28,7 @@ final class MetadataReplay {
     private final Map<String, KafkaRecord> others = new LinkedHashMap<>();
     private long nextProducerId;
 
-    /** Records of a transaction, which count only once it has ended; null outside of one. */
+    /** The records of the open transaction, which are applied only when it ends; null outside a transaction. */
     private @Nullable List<KafkaRecord> transaction;
 
     void apply(KafkaRecord record) throws CorruptRecordException {
@@ -74,7 +74,7 @@ final class MetadataReplay {
         }
     }
 
-    /** What is of no concern here takes the place of what was said of the same thing before. */
+    /** Retains an uninterpreted record, replacing any earlier one for the same entity. */
     private void keep(KafkaRecord record) {
         String thing = record.kind()
                 + switch (record.kind()) {
@@ -93,7 +93,7 @@ final class MetadataReplay {
         }
     }
 
-    /** Whom a quota is for, in an order that does not depend on the record. */
+    /** Returns the quota's entity in canonical order. */
     private static String entity(KafkaRecord quota) {
         return IntStream.iterate(0, index -> index + 1)
                 .mapToObj(index -> "Entity." + index)
@@ -104,7 +104,7 @@ final class MetadataReplay {
                 .collect(Collectors.joining(","));
     }
 
-    /** Sets a key or, where the value is null, returns it to its default. */
+    /** Sets a config or, if the value is null, resets it to its default. */
     private void setting(KafkaRecord record) {
         Owner owner = new Owner((int) record.number("ResourceType"), record.text("ResourceName"));
         Map<String, String> own = settings.computeIfAbsent(owner, key -> new TreeMap<>());
@@ -126,7 +126,7 @@ final class MetadataReplay {
                 numbers(record, "Isr"));
     }
 
-    /** A leader that is named begins a new epoch, be it the same one. */
+    /** A change that names a leader increments the leader epoch, even if the leader is the same. */
     private void change(KafkaRecord record) throws CorruptRecordException {
         Map<Integer, PartitionRegistration> topic = partitionsOf(record);
         int number = (int) record.number("PartitionId");
@@ -169,7 +169,7 @@ final class MetadataReplay {
         return TopicId.parse(record.text("TopicId")).orElseThrow();
     }
 
-    /** What is there after the last record; a transaction that has not ended by then never happened. */
+    /** Returns the state after the last record. An unfinished transaction is discarded. */
     KafkaMetadata finish(String source) {
         List<TopicRegistration> topics = new ArrayList<>();
         names.forEach((id, name) -> topics.add(new TopicRegistration(

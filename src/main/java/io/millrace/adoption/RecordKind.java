@@ -14,19 +14,23 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * One kind of record in Kafka's metadata log, as Kafka 4.4 writes it. A record's value is the version of its frame, the number of
- * the kind and the kind's version, each a variable-length number; then the fields in order, then those with tags. Immutable.
+ * The schema of one record type in Kafka's metadata log, as of Kafka 4.4. A record's value starts with three varints:
+ * the frame version, the record type and the record version. The fields follow in order, then the tagged fields.
+ * Immutable.
  *
- * @param latestVersion the highest one whose fields are known
- * @param tagged fields by their tags
+ * @param latestVersion the highest version whose fields are known
+ * @param tagged the tagged fields by tag
  */
 record RecordKind(int number, String name, int latestVersion, List<Field> fields, Map<Integer, Field> tagged) {
     private static final int FRAME_VERSION = 1;
 
-    /** Records about what a Kafka was doing and how its nodes found each other: nothing that outlives it. */
+    /** Record types about Kafka's runtime state and node discovery, which are irrelevant once it has stopped. */
     private static final Set<Integer> PASSED_OVER = Set.of(0, 1, 7, 8, 17, 20, 21, 27, 28, 29);
 
-    /** Number, name and latest version; then fields with their types, {@code @version} from which they are there, {@code #tag}. */
+    /**
+     * Type code, name and latest version, then each field with its type, {@code @version} if added later, and {@code
+     * #tag} if tagged.
+     */
     private static final Map<Integer, RecordKind> KNOWN = """
             2 TopicRecord 0 Name:text TopicId:uuid
             3 PartitionRecord 2 PartitionId:int32 TopicId:uuid Replicas:int32[] Isr:int32[] RemovingReplicas:int32[] \
@@ -52,7 +56,7 @@ record RecordKind(int number, String name, int latestVersion, List<Field> fields
             .map(RecordKind::parse)
             .collect(Collectors.toUnmodifiableMap(RecordKind::number, Function.identity()));
 
-    /** A field; {@code since} is the first version of its kind that has it. */
+    /** A field. {@code since} is the first record version that has it. */
     record Field(String name, FieldType type, int since) {}
 
     private static RecordKind parse(String line) {
@@ -78,9 +82,9 @@ record RecordKind(int number, String name, int latestVersion, List<Field> fields
     }
 
     /**
-     * The record in {@code value}; empty when it says nothing that outlives a Kafka.
+     * Decodes the record in {@code value}; empty if it is irrelevant once Kafka has stopped.
      *
-     * @throws CorruptRecordException when it is not understood; the message says in what way
+     * @throws CorruptRecordException if it cannot be parsed; the message says why
      */
     static Optional<KafkaRecord> decode(ByteBuffer value) throws CorruptRecordException {
         try {

@@ -17,26 +17,27 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Tells a Kafka, in its own metadata log, of the leader epochs that began here: when it has its directories back it must go on
- * above them, or its clients ignore it as out of date. Immutable; nothing is written before {@link #write}.
+ * Records the leader epochs started by this broker in Kafka's own metadata log. After a rollback Kafka must continue
+ * above them, or clients would ignore its metadata as stale. Immutable. Nothing is written until {@link #write} is
+ * called.
  *
- * @param segment the log's last file
- * @param records batches that stand behind its end
- * @param stateAfter which state of the log this makes
+ * @param segment the log's last segment
+ * @param records the batches to append to it
+ * @param stateAfter the log's fingerprint after the append
  */
 public record TermsForKafka(Path segment, ByteBuffer records, String stateAfter) {
     private static final int RECORDS_PER_BATCH = 10_000;
 
-    /** The beginning of a record that changes a partition, in version 0, and its end: one field with a tag, the leader. */
+    /** The header of a version 0 partition change record, and its trailer: one tagged field, the leader. */
     private static final byte[] CHANGE = {1, 5, 0};
 
     private static final byte[] LEADER = {1, 1, 4};
 
     /**
-     * Prepares the records for what changed between two images; empty when Kafka need not know, or when its log has a torn end,
-     * which only Kafka may cut.
+     * Prepares the records for the changes between two images. Returns empty if none concern Kafka, or if its log has a
+     * torn tail, which only Kafka may truncate.
      *
-     * @param known topics that this Kafka has
+     * @param known the topics that Kafka has
      */
     public static Optional<TermsForKafka> between(
             KafkaMetadataLog log, Collection<TopicId> known, ClusterImage before, ClusterImage after)
@@ -97,7 +98,7 @@ public record TermsForKafka(Path segment, ByteBuffer records, String stateAfter)
         return all.flip();
     }
 
-    /** Writes them, on the disk afterwards. */
+    /** Appends the records and fsyncs them. */
     public void write() throws IOException {
         byte[] bytes = new byte[records.remaining()];
         records.duplicate().get(bytes);

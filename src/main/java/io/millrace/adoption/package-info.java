@@ -1,6 +1,6 @@
 /**
- * What a Kafka whose directory is taken over knew: reads its metadata log as Kafka does, and decides what of it the cluster's
- * metadata learns. Pure; may depend on cluster, record, config and common.
+ * Imports the metadata of a Kafka data directory: replays Kafka's metadata log as Kafka does, and computes the
+ * resulting changes to the cluster metadata. May depend on cluster, record, config and common.
  */
 @NullMarked
 package io.millrace.adoption;

@@ -20,15 +20,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Calls over the Vert.x event bus, one address for each node and kind. A node that is alone uses it too: its event bus is its own.
+ * Inter-broker RPC over the Vert.x event bus, with one address per broker and request type. A standalone broker uses it
+ * too, on its local event bus.
  *
- * <p>Thread-safe because the maps are concurrent. Questions of other nodes are answered on the context that {@link #serve} was
- * called on.
+ * <p>Thread-safe because the maps are concurrent. Requests from other brokers are handled on the context that called
+ * {@link #serve}.
  */
 public final class EventBusPeerCalls implements PeerCalls {
     private static final Logger log = LoggerFactory.getLogger(EventBusPeerCalls.class);
 
-    /** By then the others know that a node is gone, and have closed their connections to it. */
+    /** By then the other brokers have detected the failure and closed their connections to the lost broker. */
     private static final long UNTIL_NOBODY_ASKS_MS = 2_000;
 
     private final Vertx vertx;
@@ -117,8 +118,8 @@ public final class EventBusPeerCalls implements PeerCalls {
         }
     }
 
-    /** Never fails; what an answerer throws is logged and refused. */
-    @SuppressWarnings("unchecked") // serve() put the answerer of this very kind there.
+    /** Never fails: an exception from the handler is logged and returned as an error. */
+    @SuppressWarnings("unchecked") // serve() registered the handler for exactly this type.
     private <Q, R> Future<Outcome<R>> askHere(PeerRequest<Q, R> kind, Q question) {
         Function<Q, Future<Outcome<R>>> answerer = (Function<Q, Future<Outcome<R>>>) answerers.get(kind.name());
         if (answerer == null) {
@@ -135,8 +136,8 @@ public final class EventBusPeerCalls implements PeerCalls {
     }
 
     /**
-     * A node left the cluster, or came back as another process. For a moment it may still be asked, over a connection that is about to
-     * break; such calls would wait for their timeout.
+     * Fails the calls to a broker that left the cluster or restarted. For a moment, new calls may still go out over a
+     * connection that is about to break; they are failed too, instead of waiting for their timeout.
      */
     public void memberLost(int lostNodeId) {
         endCalls(lostNodeId);

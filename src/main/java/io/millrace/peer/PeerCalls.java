@@ -5,21 +5,21 @@ import io.vertx.core.Future;
 import java.util.function.Function;
 
 /**
- * Calls to nodes by their number. Thread-safe in every implementation.
+ * RPC to other brokers by node ID. All implementations are thread-safe.
  *
  * <ol>
- *   <li>A call is answered exactly once, on the context that called, within its timeout: by the other node, or with a refusal of
- *       this one (NODE_NOT_AVAILABLE when the other is gone or does not answer, THROTTLED when too many calls to it are under
- *       way).
- *   <li>A refused call may have been done nevertheless, and may still be done later.
- *   <li>A call to the own node is made directly, without bytes in between.
- *   <li>The future that a call returns never fails.
+ * <li>A call completes exactly once, on the calling context, within its timeout. The result is either the remote
+ *     response or a local error: NODE_NOT_AVAILABLE if the broker is down or does not respond, THROTTLED if too many
+ *     calls to it are in flight.
+ * <li>A call that returned an error may have been executed anyway, or may still be executed later.
+ * <li>A call to the local broker is made directly, without serialization.
+ * <li>The returned future never fails.
  * </ol>
  */
 public interface PeerCalls {
-    /** Asks a node. */
+    /** Sends a request to a broker. */
     <Q, R> Future<Outcome<R>> call(int nodeId, PeerRequest<Q, R> kind, Q question, long timeoutMs);
 
-    /** Answers questions of one kind from now on; at most one answerer for each kind. */
+    /** Registers the handler for a request type. Each type has at most one. */
     <Q, R> Future<Void> serve(PeerRequest<Q, R> kind, Function<Q, Future<Outcome<R>>> answerer);
 }

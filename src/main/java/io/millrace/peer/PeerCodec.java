@@ -4,14 +4,14 @@ import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
 
-/** One message as bytes, both ways. Stateless. */
+/** Serializes and deserializes one message type. Stateless. */
 public interface PeerCodec<T> {
     void write(DataOutput out, T message) throws IOException;
 
     /**
-     * Reads a whole message.
+     * Reads a complete message.
      *
-     * @throws IOException when the bytes are no such message
+     * @throws IOException if the bytes are not a valid message of this type
      */
     T read(DataInput in) throws IOException;
 }

@@ -9,8 +9,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * The calls to one node that are under way. Thread-safe because the set is concurrent and its size an atomic count. Invariant: at
- * most {@link #MAX_CALLS} are under way.
+ * The in-flight calls to one broker. Thread-safe because the set is concurrent and its size is an atomic count.
+ * Invariant: at most {@link #MAX_CALLS} are in flight.
  */
 final class PeerLane {
     static final int MAX_CALLS = 2_000;
@@ -23,7 +23,7 @@ final class PeerLane {
         this.nodeId = nodeId;
     }
 
-    /** One call; equality is identity. Thread-safe because only the first end counts. */
+    /** One call, compared by identity. Thread-safe because only the first completion takes effect. */
     final class Call<R> {
         private final Promise<Outcome<R>> promise;
 
@@ -38,13 +38,13 @@ final class PeerLane {
             }
         }
 
-        /** The node is gone, silent, or not understood. */
+        /** Fails the call because the broker is down, did not respond, or sent an unreadable response. */
         void endUnanswered(String why) {
             end(Outcome.refused(Reason.NODE_NOT_AVAILABLE, "Broker " + nodeId + " " + why + "."));
         }
     }
 
-    /** Begins a call; one too many is refused, and not to be made. */
+    /** Registers a call. If the limit is reached, the call is rejected and must not be sent. */
     <R> Optional<Call<R>> begin(Promise<Outcome<R>> promise) {
         if (count.incrementAndGet() > MAX_CALLS) {
             count.decrementAndGet();
@@ -58,7 +58,7 @@ final class PeerLane {
         return Optional.of(call);
     }
 
-    /** The node is gone: nothing that is under way will be answered. */
+    /** Fails all in-flight calls because the broker is gone. */
     void lost() {
         underWay.forEach(call -> call.endUnanswered("left the cluster before it responded"));
     }

@@ -12,17 +12,18 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 
 /**
- * Questions and answers as bytes. Stateless.
+ * The wire format of requests and responses. Stateless.
  *
  * <pre>
- *   question: version 1, message        answer: version 1, 0, message   or   version 1, 1, reason (writeUTF), sentence (writeUTF)
+ *   request:  version 1, message
+ *   response: version 1, 0, message   or   version 1, 1, reason (writeUTF), error message (writeUTF)
  * </pre>
  */
 final class PeerMessages {
     private static final byte DONE = 0;
     private static final byte REFUSED = 1;
 
-    /** {@code writeUTF} takes 65,535 bytes, and a character takes up to three. */
+    /** {@code writeUTF} allows 65,535 bytes, and a character takes up to three. */
     private static final int MAX_SENTENCE_CHARS = 20_000;
 
     private PeerMessages() {}

@@ -3,13 +3,13 @@ package io.millrace.replica;
 import io.millrace.common.Invariants;
 
 /**
- * Bytes that may be copied now, filled up evenly and for at most one second ahead. What is copied may exceed it once; then it is in
- * debt, and spent until the debt is paid off.
+ * A token bucket that throttles replication. It refills at a constant rate and holds at most one second of tokens. A
+ * single transfer may overdraw it, after which it stays exhausted until the debt is repaid.
  *
- * <p>Owned by one context. Times are monotonic nanoseconds of the caller's clock.
+ * <p>Owned by one context. Times are monotonic nanoseconds from the caller's clock.
  */
 public final class CopyBudget {
-    /** A rate at which nothing is ever held back. */
+    /** The rate that disables throttling. */
     public static final long UNLIMITED = Long.MAX_VALUE;
 
     private static final double NANOS_PER_SECOND = 1e9;
@@ -18,7 +18,7 @@ public final class CopyBudget {
     private double bytes;
     private long filledNanos;
 
-    /** Sets the rate; one that begins to count begins with nothing saved. */
+    /** Sets the rate. The bucket starts empty when throttling is enabled. */
     public void rate(long next, long nowNanos) {
         Invariants.check(next > 0, "rate=%d", next);
         if (next == bytesPerSecond) {
@@ -30,7 +30,7 @@ public final class CopyBudget {
         filledNanos = nowNanos;
     }
 
-    /** Whether to wait before more is copied. */
+    /** Returns whether replication must wait for more tokens. */
     public boolean isSpent(long nowNanos) {
         if (bytesPerSecond == UNLIMITED) {
             return false;

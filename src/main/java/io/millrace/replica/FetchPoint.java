@@ -1,16 +1,17 @@
 package io.millrace.replica;
 
 /**
- * Where a follower's log ends, as it asks its leader what comes next. Immutable.
+ * A follower's log end offset and last fetched epoch, as sent in its fetch request. Immutable.
  *
- * <p>In one term offset and epoch of the last record tell what lies before them, so an answer to an equal point is an answer to this
- * one, however late it comes. The offset alone would not do: a log may be cut and grow to the same end again.
+ * <p>Within one leader epoch, the offset and the epoch of the last record identify the entire log prefix, so a response
+ * for an equal point is valid however late it arrives. The offset alone is not enough, because a log can be truncated
+ * and grow to the same end again.
  *
- * @param leaderEpoch term in which the question is asked
- * @param fetchOffset end of the follower's log
- * @param lastFetchedEpoch leader epoch of the last record before it, or {@link #NO_EPOCH}
+ * @param leaderEpoch the current leader epoch, as known to the follower
+ * @param fetchOffset the follower's log end offset
+ * @param lastFetchedEpoch the leader epoch of the last record before it, or {@link #NO_EPOCH}
  */
 public record FetchPoint(int leaderEpoch, long fetchOffset, int lastFetchedEpoch) {
-    /** The log is empty, so that there is no last record. */
+    /** The last fetched epoch of an empty log. */
     public static final int NO_EPOCH = -1;
 }

@@ -3,13 +3,13 @@ package io.millrace.replica;
 import io.millrace.cluster.controller.IsrMember;
 
 /**
- * How far one follower is, as its leader knows it in this term.
+ * The leader's view of one follower's replication progress in the current leader epoch.
  *
- * <p>Owned by the partition's context. Invariant: within one incarnation of the follower its acknowledged end never moves back.
- * A follower that restarted may have lost records and begins anew at what it says then.
+ * <p>Owned by the partition's context. Invariant: within one broker epoch of the follower, its acknowledged end offset
+ * never decreases. A restarted follower may have lost records, so its progress is reset to what it reports next.
  */
 final class FollowerProgress {
-    /** In the place of a log start: the follower's version does not tell where its log starts. */
+    /** The log start offset of a follower whose version does not report one. */
     static final long NOT_SAID = -1;
 
     private static final long NEVER_MS = Long.MIN_VALUE / 2;
@@ -17,16 +17,19 @@ final class FollowerProgress {
     private final int nodeId;
     private long brokerEpoch = IsrMember.ANY_EPOCH;
 
-    /** End (exclusive) of what the follower has, on its disk where the topic asks for that; 0 until it has fetched. */
+    /** The follower's end offset (exclusive), flushed if the topic requires that; 0 until its first fetch. */
     private long acknowledgedEnd;
 
-    /** First offset that it would have as a leader, whatever happens to its node; {@link #NOT_SAID} if its version does not tell. */
+    /**
+     * The follower's durable log start offset, which it would have as leader even after a crash; {@link #NOT_SAID} if
+     * its version does not report one.
+     */
     private long logStart;
 
-    /** Last moment at which the follower had all that the leader had. */
+    /** The last time the follower was fully caught up with the leader. */
     private long caughtUpMs = NEVER_MS;
 
-    /** Until then nothing waits for it to join, because it may not. */
+    /** Until this time the follower is ineligible for the ISR, so nothing waits for it to join. */
     private long turnedAwayUntilMs = NEVER_MS;
 
     private long lastFetchMs;
@@ -49,15 +52,18 @@ final class FollowerProgress {
         return acknowledgedEnd;
     }
 
-    /** Counts an in-sync follower as caught up when a term begins: it gets the whole lag time to show up. */
+    /**
+     * Treats an ISR member as caught up at the start of a leader epoch, which gives it the full lag time to start
+     * fetching.
+     */
     void assumeCaughtUp(long nowMs) {
         caughtUpMs = nowMs;
     }
 
     /**
-     * Takes what a fetch acknowledges.
+     * Records the end offset that a fetch acknowledges.
      *
-     * @return false when the message is from an incarnation before the one that is known
+     * @return false if the fetch is from a stale broker epoch
      */
     boolean onFetch(long fetchBrokerEpoch, long endOffset, long leaderEnd, long nowMs) {
         if (fetchBrokerEpoch < brokerEpoch) {
@@ -81,36 +87,39 @@ final class FollowerProgress {
         return true;
     }
 
-    /** Takes where the log of a follower starts that has just been heard by {@link #onFetch}. */
+    /** Records the log start offset from the fetch that was just passed to {@link #onFetch}. */
     void onLogStart(long fetchBrokerEpoch, long offset) {
         if (fetchBrokerEpoch == brokerEpoch) {
             logStart = offset;
         }
     }
 
-    /** Whether it has deleted, for all that is known, what is before {@code offset}. */
+    /** Returns whether the follower has, as far as is known, deleted everything before {@code offset}. */
     boolean startsAt(long offset) {
         return logStart == NOT_SAID || logStart >= offset;
     }
 
-    /** First offset that it may have, if that is below {@code offset}. */
+    /** Returns the lower of {@code offset} and the first offset that the follower may have. */
     long lowestStart(long offset) {
         return startsAt(offset) ? offset : logStart;
     }
 
-    /** The leader's log grows now: whoever had all of it was caught up until this moment. */
+    /** Called before the leader appends. A follower that has the entire log counts as caught up until now. */
     void onLeaderAppend(long leaderEndBefore, long nowMs) {
         if (heard && acknowledgedEnd >= leaderEndBefore) {
             caughtUpMs = Math.max(caughtUpMs, nowMs);
         }
     }
 
-    /** It may not join now, because its node stops or has only just started: until then nothing waits for it. */
+    /**
+     * Stops waiting for the follower to join the ISR until the given time, because its broker is shutting down or has
+     * only just started.
+     */
     void turnAway(long untilMs) {
         turnedAwayUntilMs = untilMs;
     }
 
-    /** Forgets that this follower was near: only its next fetch makes it count again. */
+    /** Forgets that the follower was nearly caught up. It counts again only after its next fetch. */
     void lose() {
         heard = false;
         caughtUpMs = NEVER_MS;
@@ -118,8 +127,8 @@ final class FollowerProgress {
     }
 
     /**
-     * It is not in sync any more. Only its next fetch makes it count again, except where it has everything: then it has nothing
-     * more to say, and where too few are in sync to write, it never would have.
+     * Called when the follower leaves the ISR. It counts again only after its next fetch, unless it is fully caught up.
+     * In that case it has nothing new to report, and never would if the ISR is too small to accept writes.
      */
     void leave(long leaderEnd) {
         boolean hasAll = has(leaderEnd);
@@ -127,17 +136,19 @@ final class FollowerProgress {
         heard = hasAll;
     }
 
-    /** Whether it has lacked records for longer than {@code lagMaxMs}. */
+    /** Returns whether the follower has not been caught up for longer than {@code lagMaxMs}. */
     boolean lags(long leaderEnd, long nowMs, long lagMaxMs) {
         return acknowledgedEnd < leaderEnd && nowMs - caughtUpMs > lagMaxMs;
     }
 
-    /** Whether it was caught up within the last {@code withinMs}, by its own word in this term. */
+    /** Returns whether a fetch in this leader epoch showed the follower caught up within the last {@code withinMs}. */
     boolean near(long nowMs, long withinMs) {
         return heard && nowMs >= turnedAwayUntilMs && nowMs - caughtUpMs < withinMs;
     }
 
-    /** Whether it has fetched in this term and has everything up to {@code offsetExclusive}. */
+    /**
+     * Returns whether the follower has fetched in this leader epoch and has everything before {@code offsetExclusive}.
+     */
     boolean has(long offsetExclusive) {
         return heard && acknowledgedEnd >= offsetExclusive;
     }

@@ -4,10 +4,10 @@ import io.millrace.common.Invariants;
 import java.util.Optional;
 
 /**
- * One term of following a leader: which of its answers still apply, where the log is cut, how far it is committed.
+ * A follower's state in one leader epoch: which fetch responses still apply, where to truncate, and the high watermark.
  *
- * <p>Owned by the partition's context. Invariant: the high watermark is never above the log end, and moves back only with it,
- * when a log is cut below it because its leader was elected uncleanly.
+ * <p>Owned by the partition's context. Invariant: the high watermark never exceeds the log end offset, and decreases
+ * only when the log is truncated below it after an unclean leader election.
  */
 public final class FollowerState {
     private final int leaderEpoch;
@@ -29,33 +29,36 @@ public final class FollowerState {
         return highWatermark;
     }
 
-    /** The offset to fetch from next. */
+    /** Returns the next offset to fetch. */
     public long fetchOffset() {
         return logEnd;
     }
 
-    /** What to ask the leader next; {@code lastEpoch} is the epoch of the log's last record. */
+    /** Returns the position for the next fetch. {@code lastEpoch} is the epoch of the log's last record. */
     public FetchPoint fetchPoint(int lastEpoch) {
         return new FetchPoint(leaderEpoch, logEnd, lastEpoch);
     }
 
-    /** Whether an answer is about this term and continues the log as it is now; late and doubled ones may not be. */
+    /**
+     * Returns whether a response belongs to this leader epoch and continues the current log. A delayed or duplicate one
+     * may not.
+     */
     public boolean admits(FetchPoint answered, int lastEpoch) {
         return answered.leaderEpoch() == leaderEpoch
                 && answered.fetchOffset() == logEnd
                 && answered.lastFetchedEpoch() == lastEpoch;
     }
 
-    /** Records were appended. */
+    /** Advances the log end offset after an append. */
     public void onAppended(long newLogEnd) {
         Invariants.check(newLogEnd >= logEnd, "log end offset decreased from %d to %d", logEnd, newLogEnd);
         logEnd = newLogEnd;
     }
 
     /**
-     * Learns the leader's high watermark.
+     * Updates the high watermark from the leader's.
      *
-     * @return whether this replica's moved
+     * @return whether this replica's high watermark advanced
      */
     public boolean onLeaderHighWatermark(long leaderHighWatermark) {
         long reached = Math.min(leaderHighWatermark, logEnd);
@@ -66,24 +69,29 @@ public final class FollowerState {
         return true;
     }
 
-    /** The log was cut, or begins anew, at {@code newLogEnd}. */
+    /** Called after the log was truncated or reset to {@code newLogEnd}. */
     public void onTruncated(long newLogEnd) {
         logEnd = newLogEnd;
         highWatermark = Math.min(highWatermark, newLogEnd);
     }
 
-    /** The log was emptied to begin at the leader's log start, below which everything is committed. */
+    /**
+     * Called after the log was emptied to restart at the leader's log start offset, below which everything is
+     * committed.
+     */
     public void onRestarted(long logStart) {
         logEnd = logStart;
         highWatermark = logStart;
     }
 
     /**
-     * Where to cut the log when the leader says that the logs part: at the end of the last epoch both know, or as far as they
-     * agree in it (KIP-101, KIP-279, KIP-595). The next fetch tells whether more has to go.
+     * Returns the truncation offset after the leader reports a diverging epoch: the end of the last epoch that both
+     * logs have, or as far as they agree within it (KIP-101, KIP-279, KIP-595). The next fetch shows whether further
+     * truncation is needed.
      *
-     * @param leaderLast the largest epoch the leader knows that is not above this log's last, and where it ends there
-     * @param ownLast the same question asked of this log for the leader's epoch; empty when this log knows no such epoch
+     * @param leaderLast the leader's largest epoch that does not exceed this log's last epoch, and its end offset on
+     *     the leader
+     * @param ownLast the same lookup in this log for the leader's epoch; empty if this log has no such epoch
      */
     public long truncationOffset(EpochAndEnd leaderLast, Optional<EpochAndEnd> ownLast) {
         if (ownLast.isEmpty()) {
@@ -95,6 +103,6 @@ public final class FollowerState {
                 : ownEnd;
     }
 
-    /** A leader epoch with the offset where it ends in some log. Immutable. */
+    /** A leader epoch and its end offset in a log. Immutable. */
     public record EpochAndEnd(int leaderEpoch, long endOffsetExclusive) {}
 }

@@ -3,9 +3,10 @@ package io.millrace.replica;
 import io.millrace.common.Invariants;
 
 /**
- * The first offset that some in-sync replica does not have yet; consumers read below it.
+ * The high watermark: the first offset that is not yet on every in-sync replica. Consumers read only below it.
  *
- * <p>Owned by the partition's context. Never above the log end offset and never moved back while this node leads.
+ * <p>Owned by the partition's context. It never exceeds the log end offset, and never decreases while this broker is
+ * the leader.
  */
 final class HighWatermark {
     private long offset;
@@ -20,16 +21,16 @@ final class HighWatermark {
     }
 
     /**
-     * Moves up to what every in-sync replica has.
+     * Advances to the offset that all in-sync replicas have reached.
      *
-     * @param lowestEndOffset smallest acknowledged end offset (exclusive) among the in-sync replicas
-     * @return true if it moved, so that parked requests must be woken
+     * @param lowestEndOffset the smallest acknowledged end offset (exclusive) among the in-sync replicas
+     * @return true if it advanced, in which case delayed requests must be woken
      */
     boolean advance(long lowestEndOffset, long logEndOffset) {
         Invariants.check(
                 lowestEndOffset <= logEndOffset, "lowest end %d is above log end %d", lowestEndOffset, logEndOffset);
         if (lowestEndOffset <= offset) {
-            return false; // A new leader does not know its followers' end offsets yet: wait, never step back.
+            return false; // A new leader does not know its followers' end offsets yet: wait, never move back.
         }
         offset = lowestEndOffset;
         return true;

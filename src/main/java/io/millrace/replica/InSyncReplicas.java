@@ -13,20 +13,27 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The replicas that count for acks=all, the change of them that may be under way, and how far each follower is.
+ * A leader's ISR, any pending change to it, and the progress of each follower.
  *
- * <p>Owned by the partition's context. While a change is under way both the old and the proposed members count: a shrink
- * takes effect only once it is durable, and whoever is let in is waited for already. Invariant: at most one proposal is under
- * way, and whoever is in one whose fate is unknown counts until the registration has moved past it. All proposals start from the
- * same version of the registration, so that one that is accepted makes those before it void.
+ * <p>Owned by the partition's context. While a change is in flight, acks=all waits for both the current and the
+ * proposed members (Kafka's maximal ISR): a shrink takes effect only once it is durable, and an expansion immediately.
+ * Invariant: at most one proposal is in flight, and the members of a proposal with an unknown outcome count until the
+ * partition epoch has moved past it. All proposals are based on the same partition epoch, so accepting one invalidates
+ * the earlier ones.
  */
 final class InSyncReplicas {
-    /** A follower that was caught up this recently is about to join: the high watermark waits, or it would never get there. */
+    /**
+     * A follower that was caught up this recently is about to join the ISR. The high watermark waits for it, or it
+     * could never catch up.
+     */
     private static final long JOIN_WAIT_MS = 1_000;
 
     private static final long RETRY_MS = 500;
 
-    /** A node that stops needs about so long for it; one that starts may need the wait for it once it is active. */
+    /**
+     * About as long as a broker takes to shut down. No longer, because a starting broker may need the high watermark to
+     * wait once it is active.
+     */
     private static final long TURNED_AWAY_MS = 3_000;
 
     private final TopicId topicId;
@@ -34,13 +41,13 @@ final class InSyncReplicas {
     private List<FollowerProgress> followers = List.of();
     private @Nullable IsrProposal proposed;
 
-    /** Whether the proposal may be in place although nobody said so. */
+    /** Whether the proposal may have been committed without a confirmation. */
     private boolean inDoubt;
 
-    /** Whether an answer to the proposal is on its way. */
+    /** Whether a response to the proposal is outstanding. */
     private boolean underWay;
 
-    /** Members of proposals that may be in place, but that were refused when they were repeated. */
+    /** The members of proposals that may have been committed, but whose retry was rejected. */
     private final Set<Integer> doubted = new HashSet<>();
 
     private long quietUntilMs = Long.MIN_VALUE;
@@ -70,7 +77,7 @@ final class InSyncReplicas {
         return List.copyOf(progress);
     }
 
-    /** How many replicas are durably in sync, the leader included. */
+    /** Returns the size of the committed ISR, including the leader. */
     int count() {
         return registration.isr().size();
     }
@@ -94,7 +101,7 @@ final class InSyncReplicas {
         }
     }
 
-    /** Smallest acknowledged end over the leader and every follower that must be waited for. */
+    /** Returns the smallest acknowledged end offset among the leader and the followers that it must wait for. */
     long lowestEnd(long leaderEnd, long nowMs) {
         long lowest = leaderEnd;
         for (int i = 0; i < followers.size(); i++) {
@@ -106,7 +113,10 @@ final class InSyncReplicas {
         return lowest;
     }
 
-    /** Smallest acknowledged end over the leader and all followers, in sync or not; 0 while one has not been heard in this term. */
+    /**
+     * Returns the smallest acknowledged end offset among all replicas, in sync or not; 0 until every follower has
+     * fetched in this leader epoch.
+     */
     long lowestEndOfAll(long leaderEnd) {
         long lowest = leaderEnd;
         for (FollowerProgress follower : followers) {
@@ -115,7 +125,7 @@ final class InSyncReplicas {
         return lowest;
     }
 
-    /** Smallest log start over the leader's and those of all that may be in sync. */
+    /** Returns the smallest log start offset among the leader and all followers that may be in the ISR. */
     long lowestStart(long leaderStart) {
         long lowest = leaderStart;
         for (FollowerProgress follower : followers) {
@@ -126,7 +136,7 @@ final class InSyncReplicas {
         return lowest;
     }
 
-    /** The followers that are in sync, or may have been taken in. */
+    /** Returns the followers that are in the ISR or may have been added to it. */
     List<Integer> counted() {
         return followers.stream()
                 .map(FollowerProgress::nodeId)
@@ -152,11 +162,12 @@ final class InSyncReplicas {
     // ---- changes
 
     /**
-     * The change to propose now, if any; it counts as under way from here on. It may be no change at all, made to get past one
-     * of unknown fate.
+     * Returns the ISR change to propose now, if any, and marks it as in flight. It may be a no-op, proposed only to
+     * supersede a proposal with an unknown outcome.
      *
-     * @param joinOffset what a follower must have to be let in: the high watermark and the start of this term
-     * @param deletedBefore what a follower must have deleted to be let in
+     * @param joinOffset the offset that a follower must reach to join, covering both the high watermark and the epoch
+     *     start offset
+     * @param deletedBefore the offset below which a follower must have deleted its records to join
      */
     Optional<IsrProposal> propose(long leaderEnd, long joinOffset, long deletedBefore, long nowMs, long lagMaxMs) {
         if (nowMs < quietUntilMs) {
@@ -206,12 +217,13 @@ final class InSyncReplicas {
     }
 
     /**
-     * This attempt has not taken effect. Whoever was to join is not waited for until the next one, unless an earlier attempt may
-     * be in place: repeating that one leads nowhere, since what it was refused for may never pass.
+     * Handles a rejected proposal. The leader stops waiting for the followers that were to join until the next
+     * proposal, unless an earlier attempt may have been committed. Retrying that one is pointless, since the cause of
+     * the rejection may be permanent.
      */
     void onRefused(IsrProposal proposal, long nowMs) {
         if (!proposal.equals(proposed)) {
-            return; // Word of one that the registration has moved past; another may be under way.
+            return; // A response to a superseded proposal; another may be in flight.
         }
         quietUntilMs = nowMs + RETRY_MS;
         for (IsrMember member : proposal.isr()) {
@@ -225,7 +237,7 @@ final class InSyncReplicas {
         inDoubt = false;
     }
 
-    /** Nobody knows whether the proposal is in place: it counts until the registration says more. */
+    /** Handles an unknown outcome. The proposed members count until a newer registration resolves it. */
     void onUnknown(IsrProposal proposal, long nowMs) {
         if (proposal.equals(proposed)) {
             inDoubt = true;
@@ -235,9 +247,9 @@ final class InSyncReplicas {
     }
 
     /**
-     * Takes a durable registration of this term.
+     * Applies a committed registration from this leader epoch.
      *
-     * @return false when it is not newer than the present one
+     * @return false if it is not newer than the current one
      */
     boolean adopt(PartitionRegistration next, long leaderEnd) {
         if (next.leaderEpoch() != registration.leaderEpoch()

@@ -10,15 +10,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One term of leadership over a partition: what may be appended, how far it is committed, who is in sync.
+ * A partition leader's state in one leader epoch: which appends to admit, the high watermark, and the ISR.
  *
- * <p>Owned by the partition's context. The term ends by making another instance; within it the leader epoch and the epoch's
- * start do not change. Ends that count are <em>acknowledged</em> ends: flushed ones where the topic asks for flushes before
- * acknowledgements, written ones otherwise; the caller decides which and this class only compares. Times are monotonic
- * milliseconds of the caller's clock.
+ * <p>Owned by the partition's context. Each leader epoch has its own instance, so the epoch and its start offset never
+ * change. Progress is measured in <em>acknowledged</em> end offsets: flushed offsets if the topic requires a flush
+ * before acknowledging, written offsets otherwise. The caller chooses which, and this class only compares them. Times
+ * are monotonic milliseconds from the caller's clock.
  */
 public final class LeaderState {
-    /** Required acknowledgements: none, the leader's own, the whole in-sync set. */
+    /** The values of {@code acks}: none, the leader only, or the full ISR. */
     public static final short ACKS_NONE = 0;
 
     public static final short ACKS_LEADER = 1;
@@ -30,15 +30,15 @@ public final class LeaderState {
     private long acknowledgedEnd;
     private long logEnd;
 
-    /** Whoever leads next must not have what is before it. */
+    /** The next leader must not have records before this offset. */
     private long deletedBefore;
 
     /**
-     * Begins a term.
+     * Starts a leader epoch.
      *
-     * @param registration leader (this node), leader epoch, replicas and in-sync set
-     * @param highWatermark where the high watermark was last known to be; the log start when unknown
-     * @param epochStartOffset log end when the term began
+     * @param registration the leader (this broker), leader epoch, replicas and ISR
+     * @param highWatermark the last known high watermark; the log start offset if unknown
+     * @param epochStartOffset the log end offset when the epoch started
      */
     public LeaderState(
             TopicId topicId,
@@ -62,12 +62,12 @@ public final class LeaderState {
         return inSync.registration().leaderEpoch();
     }
 
-    /** The partition as last known to be durable in this term. */
+    /** Returns the latest committed registration known in this leader epoch. */
     public PartitionRegistration registration() {
         return inSync.registration();
     }
 
-    /** First offset written in this term; below it lie earlier leaders' records. */
+    /** Returns the first offset of this leader epoch. Records below it were written by earlier leaders. */
     public long epochStartOffset() {
         return epochStartOffset;
     }
@@ -76,12 +76,12 @@ public final class LeaderState {
         return highWatermark.offset();
     }
 
-    /** Whether these are acknowledgements a producer may ask for. */
+    /** Returns whether this is a valid {@code acks} value. */
     public static boolean validAcks(short acks) {
         return acks == ACKS_ALL || acks == ACKS_LEADER || acks == ACKS_NONE;
     }
 
-    /** Refuses an append that could never be acknowledged, before it is written. */
+    /** Rejects an append before it is written if it could never be acknowledged. */
     public Optional<Refusal> admit(short acks, int minInSyncReplicas) {
         int required = registration().requiredInSync(minInSyncReplicas);
         if (acks != ACKS_ALL || inSync.count() >= required) {
@@ -93,7 +93,9 @@ public final class LeaderState {
                         + inSync.count() + "; start more replicas or lower min.insync.replicas"));
     }
 
-    /** Refuses to acknowledge what was written when there were enough replicas in sync, and is committed by too few. */
+    /**
+     * Rejects the acknowledgement of records that were appended with enough in-sync replicas, but committed by too few.
+     */
     public Optional<Refusal> admitAcknowledgement(int minInSyncReplicas) {
         int required = registration().requiredInSync(minInSyncReplicas);
         if (inSync.count() >= required) {
@@ -107,9 +109,9 @@ public final class LeaderState {
     }
 
     /**
-     * Notes how far the leader's own log is.
+     * Records the progress of the leader's own log.
      *
-     * @return true if the high watermark moved
+     * @return true if the high watermark advanced
      */
     public boolean onLocalProgress(long acknowledgedEnd, long logEnd, long nowMs) {
         Invariants.check(acknowledgedEnd <= logEnd, "acknowledged end %d is above log end %d", acknowledgedEnd, logEnd);
@@ -122,11 +124,11 @@ public final class LeaderState {
     }
 
     /**
-     * Notes what a follower of this term acknowledges: everything before {@code acknowledged}. The caller has checked that the
-     * follower's log does not diverge from this one.
+     * Records that a follower in this leader epoch has everything before {@code acknowledged}. The caller has verified
+     * that the follower's log does not diverge.
      *
-     * @param brokerEpoch incarnation of the follower
-     * @return true if the high watermark moved
+     * @param brokerEpoch the follower's broker epoch
+     * @return true if the high watermark advanced
      */
     public boolean onFollowerFetch(int followerId, long brokerEpoch, long acknowledged, long nowMs) {
         Optional<FollowerProgress> follower = inSync.find(followerId);
@@ -135,58 +137,67 @@ public final class LeaderState {
                 && advance(nowMs);
     }
 
-    /** Notes where the log of a follower starts, durably, behind what it acknowledged; -1 when its version does not tell. */
+    /**
+     * Records a follower's durable log start offset, after its fetch has been recorded. It is -1 if the follower's
+     * version does not report one.
+     */
     public void onFollowerLogStart(int followerId, long brokerEpoch, long logStart) {
         inSync.find(followerId).ifPresent(follower -> follower.onLogStart(brokerEpoch, logStart));
     }
 
-    /** Everything before {@code offset} was deleted: no replica that still has it is let into the in-sync set from now on. */
+    /**
+     * Records that everything before {@code offset} was deleted. A replica that still has those records can no longer
+     * join the ISR.
+     */
     public void onDeleted(long offset) {
         deletedBefore = Math.max(deletedBefore, offset);
     }
 
     /**
-     * First offset that some replica has that may lead next. Followers whose version does not tell where their logs start are left
-     * out.
+     * Returns the lowest log start offset among the replicas that could become leader. Followers whose version does not
+     * report one are ignored.
      *
-     * @param logStart where the leader's own log starts, durably
+     * @param logStart the leader's durable log start offset
      */
     public long lowWatermark(long logStart) {
         return inSync.lowestStart(logStart);
     }
 
-    /** The followers of which one leads next, unless an election is unclean. */
+    /** Returns the followers that could become leader in a clean election. */
     public List<Integer> possibleSuccessors() {
         return inSync.counted();
     }
 
-    /** Every replica has what is before it, also those that are not in sync. */
+    /** Returns the offset below which all replicas, including out-of-sync ones, have every record. */
     public long heldByAll() {
         return inSync.lowestEndOfAll(acknowledgedEnd);
     }
 
-    /** The follower's node is gone: unless it is in sync, nothing waits for it any more. Returns whether the high watermark moved. */
+    /**
+     * Stops waiting for a follower whose broker is down, unless it is in the ISR. Returns whether the high watermark
+     * advanced.
+     */
     public boolean onFollowerLost(int followerId, long nowMs) {
         inSync.find(followerId).ifPresent(FollowerProgress::lose);
         return advance(nowMs);
     }
 
-    /** Time has passed, which may end the wait for a follower that was about to join. */
+    /** Advances the clock, which may end the wait for a follower that was about to join the ISR. */
     public boolean onTime(long nowMs) {
         return advance(nowMs);
     }
 
-    /** The change of the in-sync set to propose now, if any; its outcome must be told by {@link #onOutcome}. */
+    /** Returns the ISR change to propose now, if any. Its outcome must be reported to {@link #onOutcome}. */
     public Optional<IsrProposal> propose(long nowMs, long lagMaxMs) {
         long joinOffset = Math.max(highWatermark.offset(), epochStartOffset);
         return inSync.propose(logEnd, joinOffset, deletedBefore, nowMs, lagMaxMs);
     }
 
     /**
-     * What became of a proposal of this term, perhaps of one that the registration has moved past since.
+     * Handles the outcome of a proposal from this leader epoch, which a newer registration may have superseded.
      *
-     * @param outcome empty when nobody knows
-     * @return true if the high watermark moved
+     * @param outcome empty if unknown
+     * @return true if the high watermark advanced
      */
     public boolean onOutcome(IsrProposal proposal, Optional<IsrOutcome> outcome, long nowMs) {
         if (outcome.isEmpty()) {
@@ -204,9 +215,9 @@ public final class LeaderState {
     }
 
     /**
-     * Takes a newer registration of the same term: other replicas, another in-sync set.
+     * Applies a newer registration from the same leader epoch, with different replicas or a different ISR.
      *
-     * @return true if the high watermark moved
+     * @return true if the high watermark advanced
      */
     public boolean adopt(PartitionRegistration registration, long nowMs) {
         return inSync.adopt(registration, logEnd) && advance(nowMs);

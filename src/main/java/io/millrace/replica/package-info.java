@@ -1,7 +1,7 @@
 /**
- * The rules of one replica: what its leader admits, who is in sync, how the high watermark moves, where a follower cuts its
- * log. Pure: offsets and times in, decisions out; no log, no clock, no thread. Owned by the partition's context. May depend on
- * common and cluster only.
+ * The replication state machines of one replica: which appends a leader admits, ISR membership, the high watermark, and
+ * follower truncation. Pure: offsets and times go in and decisions come out, with no log, clock or thread. Owned by the
+ * partition's context. May depend on common and cluster only.
  */
 @NullMarked
 package io.millrace.replica;

@@ -10,20 +10,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Hands what a leader answered to the owners of the partitions, and decides when each partition is asked for again.
+ * Dispatches a leader's fetch responses to the partition owners, and schedules each partition's next fetch.
  *
- * <p>Owned by the fetching context. Whoever calls sees to it that no more bytes come than {@link #unappliedBytes} leaves room for.
+ * <p>Owned by the fetching context. The caller must limit the bytes it fetches based on {@link #unappliedBytes}.
  */
 final class AnswersOfLeader {
     private static final Logger log = LoggerFactory.getLogger(AnswersOfLeader.class);
 
-    /** Until a leader is asked again that does not lead yet, or not any more. */
+    /** The backoff after fetching from a broker that is not yet, or no longer, the leader. */
     private static final long NOT_LEADING_REST_MS = 20;
 
-    /** Until the next records are asked for although the disk still works at the last ones. */
+    /** The maximum wait for a flush before fetching the next records anyway. */
     private static final long FLUSH_WAIT_MS = 20;
 
-    /** Until a partition is asked for again whose log could not take what came. */
+    /** The backoff after the local log failed to append the fetched records. */
     private static final long FAILED_REST_MS = 250;
 
     private final int leaderId;
@@ -36,9 +36,9 @@ final class AnswersOfLeader {
     private int unappliedBytes;
 
     /**
-     * Begins with nothing to apply.
+     * Creates a dispatcher with nothing pending.
      *
-     * @param onNews called when the leader is to be told something
+     * @param onNews called when there is an update to send to the leader
      */
     AnswersOfLeader(
             int leaderId,
@@ -57,12 +57,12 @@ final class AnswersOfLeader {
         this.onNews = onNews;
     }
 
-    /** Record bytes that wait for their owners. */
+    /** Returns the record bytes that partition owners have yet to apply. */
     int unappliedBytes() {
         return unappliedBytes;
     }
 
-    /** Gives an answer to its partition's owner, for whom {@code message} is held until it is applied. */
+    /** Passes a response to its partition's owner, retaining {@code message} until the response is applied. */
     void apply(PartitionAnswer answer, ReceivedMessage message) {
         FollowedPartition partition = partitions.find(answer.key());
         if (partition == null) {
@@ -80,7 +80,7 @@ final class AnswersOfLeader {
                 .log()
                 .noteHeldByAll(answer.heldByAll() == PartitionAnswer.NOT_SAID ? Long.MAX_VALUE : answer.heldByAll());
         if (!answer.endsWait()) {
-            // The owner publishes the new high watermark, nothing else is to be done.
+            // The owner only has to publish the new high watermark.
             partition.hosted().follow(context, said);
         } else if (partition.awaits(said)) {
             partition.become(State.APPLYING);
@@ -122,8 +122,9 @@ final class AnswersOfLeader {
     }
 
     /**
-     * Where much came there is more: asked for at once, while what came is flushed. Where little came the leader is told with the
-     * acknowledgement. After an answer that did not apply the position is another one by now, or will be when it is published.
+     * Schedules the next fetch. A large response suggests a backlog, so the next fetch is sent immediately and overlaps
+     * the flush. After a small response, it is sent together with the acknowledgement. If the response did not apply,
+     * the fetch position has changed, or will once the owner publishes it.
      */
     private void next(FollowedPartition partition, boolean applied, int sizeBytes) {
         boolean flushing = partition.hosted().followerPosition().flushing();

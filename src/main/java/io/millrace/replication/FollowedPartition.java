@@ -7,32 +7,32 @@ import io.millrace.replication.PartitionFetch.PartitionKey;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One partition in a fetch stream, as the follower sees it.
+ * The follower's state for one partition in a fetch session.
  *
  * <pre>
- *   WANTED ──told to the leader──► STANDING ──answered──► APPLYING ──applied──► WANTED
- *      ▲                              │                       ├─few came──► FLUSHING ──flushed──► WANTED
- *      │                              │                       ├─throttled──► HELD ──time──► WANTED
- *      │                              │                       └─could not──► RESTING ──time──► WANTED
- *      └────────position changed──────┘                                     (or position changed)
+ *   WANTED ──sent to the leader──► STANDING ──response──► APPLYING ──applied──► WANTED
+ *      ▲                              │                       ├─few bytes──► FLUSHING ──flushed──► WANTED
+ *      │                              │                       ├─throttled──► HELD ──timer──► WANTED
+ *      │                              │                       └─failed──► RESTING ──timer──► WANTED
+ *      └────────position changed──────┘                                  (or position changed)
  * </pre>
  *
- * <p>Owned by the fetching context. Invariant: at most one answer is being applied.
+ * <p>Owned by the fetching context. Invariant: at most one response is being applied at a time.
  */
 final class FollowedPartition {
-    /** Whose turn it is. */
+    /** The fetch state of the partition. */
     enum State {
-        /** The leader must be told where this partition stands. */
+        /** The fetch position must be sent to the leader. */
         WANTED,
-        /** The leader knows and answers when there is more. */
+        /** The fetch is parked at the leader, which responds when it has more data. */
         STANDING,
-        /** The partition's owner has an answer. */
+        /** The partition's owner is applying a response. */
         APPLYING,
-        /** Applied; the leader is told when it is flushed, so that the acknowledgement needs no message of its own. */
+        /** Applied. The next fetch waits for the flush, so that it can carry the acknowledgement. */
         FLUSHING,
-        /** Applied; asked for more when the throttle allows, or in another term. */
+        /** Applied. The next fetch waits for the throttle, or for a new leader epoch. */
         HELD,
-        /** Something went wrong; asked again after a while. */
+        /** Backing off after an error. */
         RESTING
     }
 
@@ -41,7 +41,7 @@ final class FollowedPartition {
     private State state = State.WANTED;
     private @Nullable PartitionFetch told;
 
-    /** Whether the last failure was said in the log, so that the next ones are not. */
+    /** Whether the current failure has been logged, to suppress repeats. */
     private boolean failing;
 
     FollowedPartition(PartitionKey key, HostedPartition hosted) {
@@ -66,8 +66,8 @@ final class FollowedPartition {
     }
 
     /**
-     * Notes that the leader is being told the present position. Where that is another one than it waits at, because a new term began
-     * since there was an acknowledgement to tell, it waits at the new one.
+     * Returns the current position and records it as sent. If it differs from that of the parked fetch, because a new
+     * leader epoch started while an acknowledgement was queued, the fetch is parked at the new position.
      */
     PartitionFetch tell() {
         FollowerPosition now = hosted.followerPosition();
@@ -83,9 +83,9 @@ final class FollowedPartition {
     }
 
     /**
-     * Looks what the owner has published.
+     * Checks the position that the owner has published.
      *
-     * @return whether the leader should be told now
+     * @return whether an update should be sent to the leader now
      */
     boolean hasNews() {
         PartitionFetch before = told;
@@ -101,19 +101,19 @@ final class FollowedPartition {
             return false;
         }
         if (!now.point().equals(before.point())) {
-            state = State.WANTED; // Also out of a rest: in another term, or at another end, it may go well at once.
+            state = State.WANTED; // Also ends a backoff: a new epoch or end offset may succeed immediately.
             return true;
         }
         return state == State.STANDING
                 && (now.acknowledgedEnd() > before.acknowledgedEnd() || now.logStart() > before.logStart());
     }
 
-    /** Whether an answer is one to what the leader was told last, so that it is to be applied. */
+    /** Returns whether a response matches the last position sent, and so must be applied. */
     boolean awaits(LeaderAnswer answer) {
         return state == State.STANDING && told != null && told.point().equals(answer.point());
     }
 
-    /** Notes whether things go well; true when that changed. */
+    /** Sets the failure flag, and returns whether it changed. */
     boolean failing(boolean now) {
         boolean changed = failing != now;
         failing = now;

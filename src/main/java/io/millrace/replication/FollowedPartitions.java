@@ -12,19 +12,19 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The partitions of one fetch stream, and which of them the leader must be told about. Owned by the fetching context.
+ * The partitions of one fetch session, and their pending updates for the leader. Owned by the fetching context.
  *
- * <p>Invariant: what is to be told is in the stream, or was and has left it.
+ * <p>Invariant: every pending update is for a partition that is in the session or was removed from it.
  */
 final class FollowedPartitions {
     private final Map<PartitionKey, FollowedPartition> partitions = new HashMap<>();
 
-    /** Partitions whose position the leader must be told, in the order in which they came. */
+    /** The partitions whose position must be sent to the leader, in FIFO order. */
     private final Map<PartitionKey, FollowedPartition> untold = new LinkedHashMap<>();
 
     private final List<PartitionKey> ended = new ArrayList<>();
 
-    /** Takes a partition in, or looks where one that is in stands now. */
+    /** Adds a partition, or rechecks the position of one already in the session. */
     void update(PartitionKey key, HostedPartition hosted) {
         FollowedPartition known = partitions.get(key);
         if (known == null || known.hosted() != hosted) {
@@ -51,7 +51,7 @@ final class FollowedPartitions {
         return partitions.get(partition.key()) == partition;
     }
 
-    // ---- what the leader is told
+    // ---- updates for the leader
 
     void tellIfNew(FollowedPartition partition) {
         if (holds(partition) && partition.hasNews()) {
@@ -66,7 +66,7 @@ final class FollowedPartitions {
         }
     }
 
-    /** Has everything told again that the leader was told: it has forgotten it. */
+    /** Queues all positions to be sent again, because the leader has lost the session. */
     void tellAgain() {
         ended.clear();
         for (FollowedPartition partition : partitions.values()) {
@@ -80,12 +80,12 @@ final class FollowedPartitions {
         return !untold.isEmpty() || !ended.isEmpty();
     }
 
-    /** Whether the leader may have something to answer without being told anything new. */
+    /** Returns whether any fetch is parked at the leader, which could then respond without a further update. */
     boolean anyStanding() {
         return partitions.values().stream().anyMatch(partition -> partition.state() == State.STANDING);
     }
 
-    /** The next that the leader is to be told, all that have ended and up to {@code max} positions. */
+    /** Dequeues the next updates for the leader: all removed partitions and up to {@code max} positions. */
     List<PartitionFetch> takeNews(int max) {
         List<PartitionFetch> fetches = new ArrayList<>(Math.min(untold.size() + ended.size(), max));
         ended.forEach(key -> fetches.add(PartitionFetch.end(key)));

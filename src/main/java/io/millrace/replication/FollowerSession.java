@@ -21,17 +21,18 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The leader's side of one fetch stream: where one follower stands in all partitions it fetches from this node.
+ * The leader's side of a fetch session: one follower's positions in all partitions that it fetches from this broker.
  *
- * <p>Owned by the server's context. A request renews what changed and is a credit for one reply. At most two requests wait: a third
- * one sends the oldest home, so that a follower can always be heard. Partitions with records are served in the order in which they got
- * them, and one that was served goes to the end, so that none starves.
+ * <p>Owned by the server's context. A request carries only the changed positions, and grants a credit for one response.
+ * At most two requests are parked; a third completes the oldest, so the follower can always send updates. Partitions
+ * are served in the order in which they got records, and a served partition moves to the back of the queue, so none
+ * starves.
  */
 final class FollowerSession {
-    /** One would be enough to wait; with two, a word from the follower does not cost a reply that says nothing. */
+    /** One is enough for long polling. With two, an update from the follower does not force an empty response. */
     private static final int WAITING_MAX = 2;
 
-    /** How old a follower's high watermark may become where no records flow; looking at all partitions costs some time. */
+    /** How stale a follower's high watermark may get on an idle partition. Scanning all partitions has a cost. */
     private static final long NEWS_INTERVAL_NANOS = 50_000_000;
 
     private final ReplicaFetchRequest first;
@@ -43,25 +44,25 @@ final class FollowerSession {
     private final ReplicationThrottle throttle;
     private final Map<PartitionKey, StandingFetch> fetches = new HashMap<>();
 
-    /** Fetches that have something to hear, in the order of service. */
+    /** The fetches that have a response ready, in service order. */
     private final Map<PartitionKey, StandingFetch> ready = new LinkedHashMap<>();
 
-    /** Fetches that would be ready, but that the throttle holds back. */
+    /** The fetches that are ready but throttled. */
     private final Map<PartitionKey, StandingFetch> held = new LinkedHashMap<>();
 
-    /** Answers for partitions this node knows nothing of. */
+    /** The fetches for partitions that this broker does not know. */
     private final List<PartitionFetch> strangers = new ArrayList<>();
 
-    /** Requests that wait for something to say, oldest first. */
+    /** The parked requests, oldest first. */
     private final Deque<Waiting> waiting = new ArrayDeque<>();
 
     private int nextSequence;
     private long lastNewsNanos;
 
-    /** Whether the next reply is due at once and brings the news, because a log starts elsewhere now. */
+    /** Whether the next response must be sent immediately with offset updates, because a log start offset changed. */
     private boolean newsDue;
 
-    /** A credit for one reply. */
+    /** A parked request, which is a credit for one response. */
     private record Waiting(Promise<OutgoingMessage> promise, int maxBytes, long timerId) {}
 
     FollowerSession(
@@ -82,7 +83,10 @@ final class FollowerSession {
         this.lastNewsNanos = clock.nowNanos();
     }
 
-    /** Whether a request is the next one of this stream; otherwise something was lost and the follower begins a new stream. */
+    /**
+     * Returns whether a request is the next in this session. If not, a message was lost and the follower starts a new
+     * session.
+     */
     boolean continuedBy(ReplicaFetchRequest request) {
         return request.sessionId() == first.sessionId()
                 && request.brokerEpoch() == first.brokerEpoch()
@@ -115,7 +119,7 @@ final class FollowerSession {
         waiting.addLast(new Waiting(promise, request.maxBytes(), timerId));
     }
 
-    /** Spends credits as long as there is something to say. */
+    /** Completes parked requests while there is something to send. */
     private void serve() {
         while (!waiting.isEmpty() && (nextReady().isPresent() || newsDue || !strangers.isEmpty())) {
             sendHome(waiting.getFirst());
@@ -123,14 +127,15 @@ final class FollowerSession {
     }
 
     /**
-     * The fetch to serve next. Those that are throttled are put aside for a while; those that would hear nothing by now wait for
-     * records. Not so one whose acknowledgement came before this node led: it must be asked for that again.
+     * Returns the next fetch to serve. Throttled fetches are deferred, and those with nothing to return are parked
+     * until records arrive. The exception is a fetch whose acknowledgement arrived before this broker became leader,
+     * which the follower must be prompted to resend.
      */
     private Optional<StandingFetch> nextReady() {
         while (!ready.isEmpty()) {
             StandingFetch next = ready.values().iterator().next();
             PartitionSnapshot snapshot = next.hosted().snapshot();
-            // What is cheap is asked first: whether the logs agree is looked up, and asked once more for the answer.
+            // Cheap checks first: the divergence check needs a lookup, which is repeated for the response.
             if (!next.hasRecords(snapshot) && next.counted() && agrees(next, snapshot)) {
                 ready.remove(next.fetch().key());
                 waitOrServe(next, snapshot);
@@ -155,7 +160,10 @@ final class FollowerSession {
         held.put(next.fetch().key(), next);
     }
 
-    /** Lets a fetch without records wait for some, unless they have come since {@code seen}; the follower may have other news. */
+    /**
+     * Parks a fetch until records arrive, unless some have since {@code seen}. There may still be offset updates for
+     * the follower.
+     */
     private void waitOrServe(StandingFetch fetch, PartitionSnapshot seen) {
         newsDue |= fetch.hasUrgentNews(seen);
         if (!fetch.await(seen)) {
@@ -169,14 +177,14 @@ final class FollowerSession {
         serve();
     }
 
-    /** Answers a waiting request with what there is. */
+    /** Completes a parked request with whatever is available. */
     private void sendHome(Waiting home) {
         waiting.remove(home);
         vertx.cancelTimer(home.timerId());
         answer(home.promise(), home.maxBytes());
     }
 
-    // ---- standing fetches
+    // ---- parked fetches
 
     private void renew(PartitionFetch fetch) {
         StandingFetch known = fetches.get(fetch.key());
@@ -208,7 +216,10 @@ final class FollowerSession {
         held.remove(fetch.fetch().key());
     }
 
-    /** Counts what the follower acknowledges, if its log is like this one, and finds out whether there is something for it. */
+    /**
+     * Records the follower's acknowledgement if its log does not diverge, and checks whether there is anything to
+     * return.
+     */
     private void place(StandingFetch standing, PartitionFetch told, boolean waits) {
         PartitionSnapshot snapshot = standing.hosted().snapshot();
         boolean agrees = standing.objection(told, snapshot).isEmpty();
@@ -239,9 +250,9 @@ final class FollowerSession {
         }
     }
 
-    // ---- replies
+    // ---- responses
 
-    /** Replies with what is ready, and from time to time with news of high watermarks and log starts. */
+    /** Responds with the ready fetches, and periodically with high watermark and log start offset updates. */
     private void answer(Promise<OutgoingMessage> promise, int maxBytes) {
         ReplicaReply reply = new ReplicaReply(maxBytes);
         strangers.forEach(reply::notLeading);
@@ -265,7 +276,7 @@ final class FollowerSession {
         written.onComplete(promise);
     }
 
-    /** Adds the answer to one fetch; false when it does not fit any more. */
+    /** Adds the response for one fetch. Returns false if it does not fit. */
     private boolean add(ReplicaReply reply, StandingFetch fetch) {
         PartitionSnapshot snapshot = fetch.hosted().snapshot();
         Optional<Optional<LeaderAnswer>> objection = fetch.objection(fetch.fetch(), snapshot);
@@ -274,7 +285,8 @@ final class FollowerSession {
             return true;
         }
         if (!fetch.hasRecords(snapshot)) {
-            reply.notLeading(fetch.fetch()); // It was not when it was asked; the follower tells again where it stands.
+            reply.notLeading(
+                    fetch.fetch()); // It was not the leader when the fetch arrived; the follower resends its position.
             return true;
         }
         fetch.told(snapshot);
@@ -294,7 +306,7 @@ final class FollowerSession {
         }
     }
 
-    /** Ends the stream; requests that wait are answered with nothing. */
+    /** Closes the session and completes parked requests with empty responses. */
     void close() {
         List.copyOf(fetches.values()).forEach(this::forget);
         strangers.clear();

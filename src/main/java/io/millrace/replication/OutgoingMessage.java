@@ -5,19 +5,19 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
- * A message to another node: bytes and, between them, records that are still in their files. Whoever holds it sends every part or
- * releases all of them.
+ * A message to another broker, made of in-memory bytes interleaved with file-backed records. Its holder must either
+ * send every part or release them all.
  */
 public record OutgoingMessage(List<Part> parts) {
     public OutgoingMessage {
         parts = List.copyOf(parts);
     }
 
-    /** A piece of the message. */
+    /** One part of the message. */
     public sealed interface Part {
         int sizeBytes();
 
-        /** Frees what the part holds, instead of sending it. */
+        /** Releases the part's resources without sending it. */
         void release();
     }
 
@@ -32,7 +32,7 @@ public record OutgoingMessage(List<Part> parts) {
         public void release() {}
     }
 
-    /** Records left where they are; closed by whoever sends them. */
+    /** Records sent without copying. The sender closes the slice. */
     public record Records(RecordSlice slice) implements Part {
         @Override
         public int sizeBytes() {
@@ -53,7 +53,7 @@ public record OutgoingMessage(List<Part> parts) {
         return parts.stream().mapToLong(Part::sizeBytes).sum();
     }
 
-    /** Frees all parts, instead of sending them. */
+    /** Releases all parts without sending them. */
     public void release() {
         parts.forEach(Part::release);
     }

@@ -5,15 +5,19 @@ import io.millrace.replication.PartitionFetch.PartitionKey;
 import java.util.Optional;
 
 /**
- * What a reply says about one partition. Immutable.
+ * The part of a fetch response for one partition. Immutable.
  *
- * @param heldByAll what every replica has, as {@code PartitionLog} means it; {@link #NOT_SAID} by versions that do not tell
- * @param answer empty when this node does not lead the partition in the term that was asked for
+ * @param heldByAll the offset that all replicas have reached, as defined by {@code PartitionLog}; {@link #NOT_SAID}
+ *     from versions that do not report it
+ * @param answer empty if the broker is not the partition's leader in the requested epoch
  */
 record PartitionAnswer(PartitionKey key, Optional<LeaderAnswer> answer, long heldByAll) {
     static final long NOT_SAID = -1;
 
-    /** Whether the leader waits for the follower's next position before it says more; news of the high watermark leave it standing. */
+    /**
+     * Returns whether this completes the parked fetch, so that the leader waits for the follower's next position. A
+     * high watermark update leaves the fetch parked.
+     */
     boolean endsWait() {
         return answer.isEmpty() || !(answer.get() instanceof LeaderAnswer.Records records) || records.sizeBytes() > 0;
     }

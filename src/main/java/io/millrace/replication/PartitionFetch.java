@@ -5,20 +5,22 @@ import io.millrace.partition.role.FollowerPosition;
 import io.millrace.replica.FetchPoint;
 
 /**
- * Where a follower stands in one partition, as it tells the leader. Immutable.
+ * A follower's position in one partition, as sent to the leader. Immutable.
  *
- * @param point what it asks about; a term of {@link #NOT_FOLLOWING} makes the leader forget the partition
- * @param acknowledgedEnd what the leader may count on
- * @param highWatermark what it believes to be committed
- * @param logStart first offset that the follower would have as a leader; {@link #NOT_SAID} by versions that do not tell
- * @param wanted whether it waits for an answer from now on; otherwise it only acknowledges and what it waits for stays as it is
+ * @param point the fetch position; a leader epoch of {@link #NOT_FOLLOWING} removes the partition from the session
+ * @param acknowledgedEnd the end offset that the follower acknowledges
+ * @param highWatermark the follower's high watermark
+ * @param logStart the log start offset that the follower would have as leader; {@link #NOT_SAID} from versions that do
+ *     not report it
+ * @param wanted whether this starts a new fetch; otherwise it is only an acknowledgement, and any parked fetch is
+ *     unchanged
  */
 record PartitionFetch(
         PartitionKey key, FetchPoint point, long acknowledgedEnd, long highWatermark, long logStart, boolean wanted) {
     static final int NOT_FOLLOWING = -1;
     static final long NOT_SAID = -1;
 
-    /** A partition by topic id. Immutable. */
+    /** A partition, identified by topic ID and index. Immutable. */
     record PartitionKey(TopicId topicId, int partition) {}
 
     static PartitionFetch at(PartitionKey key, FollowerPosition position, boolean wanted) {

@@ -4,9 +4,10 @@ import io.millrace.common.Invariants;
 import java.nio.ByteBuffer;
 
 /**
- * A message in memory of the transport, which gets it back when the last who looks into it has let go.
+ * A reference-counted message in a transport-owned buffer, which is returned when the last reference is released.
  *
- * <p>Confined to the context that received it; others may read the bytes while it is held for them. Begins with one holder.
+ * <p>Confined to the context that received it. Other threads may read the bytes while a reference is held for them. The
+ * count starts at one.
  */
 public final class ReceivedMessage {
     private final ByteBuffer bytes;
@@ -14,9 +15,9 @@ public final class ReceivedMessage {
     private int holders = 1;
 
     /**
-     * Wraps a message that just arrived.
+     * Wraps a newly received message.
      *
-     * @param giveBack called once, when nobody reads {@code bytes} any more
+     * @param giveBack called once, when the last reference to {@code bytes} is released
      */
     public ReceivedMessage(ByteBuffer bytes, Runnable giveBack) {
         this.bytes = bytes;
@@ -27,13 +28,13 @@ public final class ReceivedMessage {
         return bytes;
     }
 
-    /** One more looks into it. */
+    /** Increments the reference count. */
     void hold() {
         Invariants.check(holders > 0, "the message was already released");
         holders++;
     }
 
-    /** One looks into it no more. */
+    /** Decrements the reference count. */
     public void release() {
         Invariants.check(holders > 0, "the message was already released");
         holders--;

@@ -3,13 +3,14 @@ package io.millrace.replication;
 import java.util.List;
 
 /**
- * One request of a fetch stream. Immutable.
+ * One request in a replica fetch session. Immutable.
  *
- * @param brokerEpoch incarnation of the follower's node (KIP-903)
- * @param sessionId stream that it belongs to; the first request of a stream has sequence 0
- * @param sequence one more than that of the request before
- * @param maxBytes record bytes that the reply may have; 0 when there is no room: then the reply comes at once and has none
- * @param fetches partitions whose position is new to the leader; the others stand as they were told
+ * @param brokerEpoch the follower's broker epoch (KIP-903)
+ * @param sessionId the session that it belongs to; a session's first request has sequence 0
+ * @param sequence incremented with each request
+ * @param maxBytes the maximum record bytes in the response; 0 if the follower has no capacity, in which case the leader
+ *     responds immediately without records
+ * @param fetches the partitions whose position changed; all others keep their last position
  */
 record ReplicaFetchRequest(
         int followerId,

@@ -16,9 +16,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Serves the followers of the partitions this node leads: one session for each following node.
+ * Serves replica fetches for the partitions that this broker leads, with one session per follower broker.
  *
- * <p>Thread-safe because everything happens on its own context. Bounded by one session for each node of the cluster.
+ * <p>Thread-safe because all work runs on its own context. Bounded by one session per broker in the cluster.
  */
 public final class ReplicaFetchServer {
     private static final Logger log = LoggerFactory.getLogger(ReplicaFetchServer.class);
@@ -33,7 +33,7 @@ public final class ReplicaFetchServer {
     private final Context context;
     private final Map<Integer, FollowerSession> sessions = new HashMap<>();
 
-    /** Makes a server that answers nobody before {@link #start}. */
+    /** Creates a server, which handles no requests until {@link #start}. */
     public ReplicaFetchServer(
             Vertx vertx,
             Context context,
@@ -57,7 +57,7 @@ public final class ReplicaFetchServer {
         return onContext(() -> transport.serve(this::handle));
     }
 
-    /** Answers nobody any more. */
+    /** Stops handling requests. */
     public Future<Void> stop() {
         return onContext(() -> {
             sessions.values().forEach(FollowerSession::close);
@@ -66,7 +66,9 @@ public final class ReplicaFetchServer {
         });
     }
 
-    /** A node left the cluster: its stream ends, and leaders do not wait for it any longer than they must. */
+    /**
+     * Closes the session of a broker that left the cluster, and lets leaders stop waiting for it as early as possible.
+     */
     public void memberLost(int nodeId) {
         context.runOnContext(ignored -> {
             FollowerSession session = sessions.remove(nodeId);

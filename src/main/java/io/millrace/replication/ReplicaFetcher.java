@@ -12,12 +12,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The follower's side of one fetch stream: all partitions that this node copies from one leader.
+ * The follower's side of a fetch session, which covers all partitions that this broker replicates from one leader.
  *
- * <p>Owned by the fetching context. Positions that are new to the leader go out at once, together; one request waits at the leader
- * for records. Bounded: at most {@link #REQUESTS_MAX} requests are under way, and the bytes they may bring together with those that
- * wait for their owners stay below {@link #BYTES_MAX} (a batch that is larger than a chunk comes alone). A request that fails, or
- * a leader that does not know the stream, begins a new stream in which every position is told again.
+ * <p>Owned by the fetching context. Changed positions are sent immediately in one batch, and one request stays parked
+ * at the leader waiting for records. Bounded: at most {@link #REQUESTS_MAX} requests are in flight, and the bytes that
+ * they may return plus those not yet applied stay below {@link #BYTES_MAX} (a batch larger than a chunk is fetched
+ * alone). If a request fails or the leader does not know the session, the fetcher starts a new session and resends all
+ * positions.
  */
 final class ReplicaFetcher {
     private static final Logger log = LoggerFactory.getLogger(ReplicaFetcher.class);
@@ -29,7 +30,7 @@ final class ReplicaFetcher {
     private static final int FETCHES_PER_REQUEST_MAX = 2_000;
     private static final int MAX_WAIT_MS = 250;
 
-    /** How long after the leader should have answered a request counts as lost. */
+    /** How long after its response was due a request is considered lost. */
     private static final long LOST_AFTER_MS = 2_000;
 
     private static final long RESTART_MS = 100;
@@ -70,19 +71,19 @@ final class ReplicaFetcher {
         this.answers = new AnswersOfLeader(leaderId, nodeId, vertx, context, partitions, throttle, this::pump);
     }
 
-    /** Takes a partition in, or looks where one that is in stands now. {@link #pump} must follow. */
+    /** Adds a partition, or rechecks the position of one already in the session. Call {@link #pump} afterwards. */
     void update(PartitionKey key, HostedPartition hosted) {
         partitions.update(key, hosted);
     }
 
-    /** Leaves a partition out. {@link #pump} must follow. */
+    /** Removes a partition. Call {@link #pump} afterwards. */
     void remove(PartitionKey key) {
         partitions.remove(key);
     }
 
     // ---- requests
 
-    /** Sends what there is to send. */
+    /** Sends any requests that are due. */
     void pump() {
         while (!closed && !restarting && underWay < REQUESTS_MAX && (partitions.hasNews() || mayWait())) {
             send();
@@ -113,7 +114,7 @@ final class ReplicaFetcher {
                 .onComplete(reply -> onReply(ofSession, reply));
     }
 
-    // ---- replies
+    // ---- responses
 
     private void onReply(long ofSession, AsyncResult<ReceivedMessage> reply) {
         boolean givenUp = closed || ofSession != sessionId;
@@ -146,7 +147,7 @@ final class ReplicaFetcher {
         }
     }
 
-    // ---- the stream
+    // ---- the session
 
     private void works() {
         if (failing) {
@@ -155,7 +156,7 @@ final class ReplicaFetcher {
         }
     }
 
-    /** Gives the stream up and begins a new one after a while. */
+    /** Abandons the session and starts a new one after a backoff. */
     private void restart(String why) {
         if (!failing) {
             failing = true;
@@ -174,7 +175,7 @@ final class ReplicaFetcher {
         }
     }
 
-    /** The leader's node left the cluster: nothing is waited for any more. */
+    /** Stops waiting for responses because the leader's broker left the cluster. */
     void lost() {
         restart("broker " + leaderId + " left the cluster");
         transport.disconnect(leaderId);

@@ -19,10 +19,11 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps every partition that this node follows in the fetch stream of its leader.
+ * Assigns each partition that this broker follows to the fetcher for its leader.
  *
- * <p>Thread-safe because owners only mark partitions in a concurrent set; all else happens on its own context. A mark is taken off
- * before the position is read, so that no change is missed however many are taken together. Bounded by the partitions of the node.
+ * <p>Thread-safe because partition owners only mark partitions as dirty in a concurrent set; everything else runs on
+ * its own context. A mark is cleared before the position is read, so no change is missed when several are coalesced.
+ * Bounded by the broker's partition count.
  */
 public final class ReplicaFetching implements FollowerListener {
     private final int nodeId;
@@ -40,14 +41,14 @@ public final class ReplicaFetching implements FollowerListener {
     private final Map<PartitionKey, Assignment> assignments = new HashMap<>();
     private boolean stopped;
 
-    /** The stream that a partition is in. */
+    /** The fetcher that a partition is assigned to. */
     private record Assignment(HostedPartition hosted, ReplicaFetcher fetcher) {}
 
     /**
-     * Makes the fetching of one node; it fetches what it is told of from then on.
+     * Creates the fetcher manager of one broker. It fetches the partitions that it is notified of from then on.
      *
-     * @param brokerEpoch present incarnation of this node
-     * @param wakeOwners makes partition owners look at what was queued for them
+     * @param brokerEpoch supplies this broker's current epoch
+     * @param wakeOwners wakes the partition owners to process their queues
      */
     public ReplicaFetching(
             int nodeId,
@@ -120,7 +121,7 @@ public final class ReplicaFetching implements FollowerListener {
                 leaderId, nodeId, brokerEpoch, vertx, context, transport, wakeOwners, throttle, clock.nowNanos());
     }
 
-    /** A node left the cluster: what it was asked is not waited for any more. */
+    /** Abandons the in-flight requests to a broker that left the cluster. */
     public void memberLost(int lostNodeId) {
         context.runOnContext(ignored -> {
             @Nullable ReplicaFetcher fetcher = fetchers.get(lostNodeId);
@@ -130,7 +131,7 @@ public final class ReplicaFetching implements FollowerListener {
         });
     }
 
-    /** Fetches nothing any more; what was fetched already is still applied. */
+    /** Stops fetching. Responses already received are still applied. */
     public Future<Void> stop() {
         return Future.future(promise -> context.runOnContext(ignored -> {
             stopped = true;

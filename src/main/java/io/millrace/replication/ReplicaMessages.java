@@ -11,18 +11,19 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Codec of the messages between followers and leaders. Stateless. All numbers are big endian; both begin with the version. What a later
- * version of Millrace adds stands behind what there was, where older ones do not look, and may be missing.
+ * The codec for replica fetch requests and responses. Stateless. All numbers are big endian, and both messages start
+ * with the version. Fields added by later Millrace versions are appended at the end, where older versions ignore them,
+ * and may be absent.
  *
  * <pre>
  *   request: version 1, followerId 4, brokerEpoch 8, sessionId 8, sequence 4, maxBytes 4, maxWaitMs 4, count 4, fetches, log starts
  *     fetch: topicId 16, partition 4, point 16, acknowledgedEnd 8, highWatermark 8, wanted 1
- *     log starts: logStart 8 for each fetch, in their order; older versions leave all of them out
- *   reply: version 1, status 1, count 4, answers, held by all
- *     answer: topicId 16, partition 4, kind 1, point 16, then by kind
+ *     log starts: logStart 8 for each fetch, in order; omitted by older versions
+ *   response: version 1, status 1, count 4, partitions, held by all
+ *     partition: topicId 16, partition 4, kind 1, point 16, then by kind
  *       records: highWatermark 8, logStartOffset 8, length 4, batches    diverging: epoch 4, endOffset 8
- *       out of range: logStartOffset 8, logEndOffset 8                   not leading: nothing
- *     held by all: offset 8 for each answer, in their order; older versions leave all of them out
+ *       out of range: logStartOffset 8, logEndOffset 8                   not leader: nothing
+ *     held by all: offset 8 for each partition, in order; omitted by older versions
  *   point: leaderEpoch 4, fetchOffset 8, lastFetchedEpoch 4
  * </pre>
  */
@@ -31,7 +32,7 @@ final class ReplicaMessages {
 
     static final int REPLY_HEAD_BYTES = 6;
 
-    /** Bytes that a reply has for an answer, without its records. */
+    /** The size of one partition's entry in a response, excluding records. */
     static final int ANSWER_BYTES = 37 + 20 + 8;
 
     private static final int LEAST_ANSWER_BYTES = 37;
@@ -51,7 +52,7 @@ final class ReplicaMessages {
 
     private ReplicaMessages() {}
 
-    /** A message that cannot be read: from another version, or damaged. */
+    /** Thrown for a message that is corrupt or has an unsupported version. */
     static final class UnreadableMessage extends Exception {
         UnreadableMessage(String message) {
             super(message);
@@ -103,7 +104,7 @@ final class ReplicaMessages {
         }
     }
 
-    // ---- replies
+    // ---- responses
 
     static ByteBuffer unknownSession() {
         return ByteBuffer.allocate(REPLY_HEAD_BYTES)
@@ -113,7 +114,10 @@ final class ReplicaMessages {
                 .flip();
     }
 
-    /** Begins a reply into which {@link #putRecords}, {@link #put} and then {@link #putHeldByAll} write; {@link #finish} ends it. */
+    /**
+     * Starts a response. Write to it with {@link #putRecords}, {@link #put} and then {@link #putHeldByAll}, and end it
+     * with {@link #finish}.
+     */
     static ByteBuffer beginReply(int capacity) {
         return ByteBuffer.allocate(capacity).put(VERSION).put(OK).putInt(0);
     }
@@ -122,12 +126,15 @@ final class ReplicaMessages {
         return reply.putInt(2, count).flip();
     }
 
-    /** Says what every replica has of a partition; behind the last answer, for each in their order. */
+    /**
+     * Writes the offset that all replicas of a partition have reached. Call once per partition, in order, after the
+     * last partition entry.
+     */
     static void putHeldByAll(ByteBuffer reply, long offset) {
         reply.putLong(offset);
     }
 
-    /** Writes the head of an answer with records; the caller puts {@code length} bytes behind it. */
+    /** Writes the header of a partition entry with records. The caller appends {@code length} bytes after it. */
     static void putRecords(ByteBuffer out, PartitionFetch fetch, long highWatermark, long logStart, int length) {
         putAnswer(out, fetch, RECORDS);
         out.putLong(highWatermark).putLong(logStart).putInt(length);
@@ -154,9 +161,9 @@ final class ReplicaMessages {
     }
 
     /**
-     * Reads a reply; its records are views of {@code in}.
+     * Decodes a response. Its records are views of {@code in}.
      *
-     * @return empty when the leader does not know the session
+     * @return empty if the leader does not know the session
      */
     static Optional<List<PartitionAnswer>> decodeReply(ByteBuffer in) throws UnreadableMessage {
         try {
@@ -215,7 +222,9 @@ final class ReplicaMessages {
         }
     }
 
-    /** A count that the rest of the message can hold, so that a damaged one costs no memory. */
+    /**
+     * Reads a count and checks it against the remaining bytes, so that a corrupt count cannot cause a large allocation.
+     */
     private static int count(ByteBuffer in, int leastBytes) throws UnreadableMessage {
         int count = in.getInt();
         if (count < 0 || (long) count * leastBytes > in.remaining()) {

@@ -14,16 +14,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A reply to a follower in the making: first collected, then encoded once.
+ * Builds a fetch response for a follower: collects the parts, then encodes them once.
  *
- * <p>Confined to one thread at a time: collected on the session's context, encoded there or, when it {@link #isCold}, on a worker, which
- * then reads the records too, so that no socket waits for a disk. Bounded by {@code maxBytes} of records, which one batch that is larger
- * may exceed. Holds its slices open until it is encoded.
+ * <p>Confined to one thread at a time. Parts are collected on the session's context. Encoding runs there too or, if
+ * {@link #isCold}, on a worker that also reads the records, so that network threads never block on disk. Holds at most
+ * {@code maxBytes} of records, except that a single larger batch may exceed the limit. Keeps its slices open until it
+ * is encoded.
  */
 final class ReplicaReply {
     private static final Logger log = LoggerFactory.getLogger(ReplicaReply.class);
 
-    /** A slice of up to this much is copied between the answers: a write of its own costs more. */
+    /** Slices up to this size are copied into the response buffer, which is cheaper than a separate write. */
     private static final int COPIED_BYTES_MAX = 16 << 10;
 
     private final int maxBytes;
@@ -36,14 +37,14 @@ final class ReplicaReply {
     }
 
     private sealed interface Part {
-        /** What every replica has of the partition. */
+        /** Returns the offset that all replicas of the partition have reached. */
         long heldByAll();
     }
 
-    /** An answer whose bytes are known. */
+    /** A partition response that needs no log read. */
     private record Said(PartitionFetch fetch, Optional<LeaderAnswer> answer, long heldByAll) implements Part {}
 
-    /** Records that are known to be near the end of the log. */
+    /** Hot records, known to be near the end of the log. */
     private record Found(HostedPartition hosted, PartitionFetch fetch, PartitionSnapshot snapshot, RecordSlice slice)
             implements Part {
         @Override
@@ -52,7 +53,7 @@ final class ReplicaReply {
         }
     }
 
-    /** Records whose look-up may wait for a disk already. */
+    /** Cold records, for which even the lookup may block on disk. */
     private record Cold(HostedPartition hosted, PartitionFetch fetch, PartitionSnapshot snapshot, int maxBytes)
             implements Part {
         @Override
@@ -61,7 +62,7 @@ final class ReplicaReply {
         }
     }
 
-    /** Record bytes in it, at most: what is cold counts with all the room it may take. */
+    /** Returns an upper bound on the record bytes. A cold read counts as the maximum that it may return. */
     int sizeBytes() {
         return bytes;
     }
@@ -70,7 +71,7 @@ final class ReplicaReply {
         return bytes < maxBytes;
     }
 
-    /** Whether encoding may wait for a disk. */
+    /** Returns whether encoding may block on disk. */
     boolean isCold() {
         return cold;
     }
@@ -83,7 +84,7 @@ final class ReplicaReply {
         parts.add(new Said(fetch, answer, 0));
     }
 
-    /** Tells the high watermark and the log start. */
+    /** Adds a high watermark and log start offset update. */
     void news(HostedPartition hosted, PartitionFetch fetch, PartitionSnapshot snapshot) {
         parts.add(new Said(
                 fetch,
@@ -95,13 +96,13 @@ final class ReplicaReply {
                 hosted.log().heldByAll()));
     }
 
-    /** Answers with records from the fetch offset on; false when the first batch does not fit any more. */
+    /** Adds records starting at the fetch offset. Returns false if the first batch does not fit. */
     boolean read(HostedPartition hosted, PartitionFetch fetch, PartitionSnapshot snapshot) {
         int room = maxBytes - bytes;
         if (!hosted.log().isHot(fetch.fetchOffset())) {
             parts.add(new Cold(hosted, fetch, snapshot, room));
             cold = true;
-            bytes = maxBytes; // How much it is only the look-up will tell: enough for this reply.
+            bytes = maxBytes; // The size is unknown until the lookup, so treat the response as full.
             return true;
         }
         Optional<RecordSlice> slice = open(hosted, fetch, snapshot, room, bytes == 0);
@@ -117,7 +118,10 @@ final class ReplicaReply {
         return true;
     }
 
-    /** Empty when the log cannot be read there now: the follower hears that nobody leads and asks again. */
+    /**
+     * Returns empty if the log cannot currently be read at that offset. The follower then gets a not-leader response
+     * and retries.
+     */
     private static Optional<RecordSlice> open(
             HostedPartition hosted, PartitionFetch fetch, PartitionSnapshot snapshot, int room, boolean minOneBatch) {
         try {
@@ -135,7 +139,7 @@ final class ReplicaReply {
 
     // ---- encoding
 
-    /** Writes the reply; larger slices go with it, the others are given back. */
+    /** Encodes the response. Large slices pass to the message, and the rest are released. */
     OutgoingMessage encode() {
         List<OutgoingMessage.Part> message = new ArrayList<>();
         boolean whole = false;
@@ -168,7 +172,7 @@ final class ReplicaReply {
         }
     }
 
-    /** Looks up what is cold; returns how many bytes the answers need without the slices that are not copied. */
+    /** Looks up the cold records, and returns the buffer size needed, excluding slices that are not copied. */
     private long capacity() {
         long capacity = ReplicaMessages.REPLY_HEAD_BYTES;
         for (int i = 0; i < parts.size(); i++) {

@@ -5,29 +5,30 @@ import java.nio.ByteBuffer;
 import java.util.function.Function;
 
 /**
- * The way of fetch requests and their replies between nodes; the only code that knows what carries the bytes.
+ * The transport for replica fetch requests and responses between brokers. No other code knows how the bytes are
+ * carried.
  *
  * <ol>
- *   <li>A request may get lost or arrive late, and so may its reply; then the future fails within the timeout.
- *   <li>Requests of one node to another arrive mostly in order; receivers check.
- *   <li>Futures complete and handlers run on the context that called. Requests are all sent from one context.
- *   <li>Who receives a message releases it; who sends one hands it over.
+ * <li>A request or its response may be lost or delayed, in which case the future fails within the timeout.
+ * <li>Requests from one broker to another usually arrive in order; receivers must verify it.
+ * <li>Futures complete and handlers run on the calling context. All requests are sent from one context.
+ * <li>The receiver of a message must release it. Sending a message transfers its ownership.
  * </ol>
  */
 public interface ReplicaTransport {
-    /** Sends a request to a node. */
+    /** Sends a request to a broker. */
     Future<ReceivedMessage> request(int nodeId, ByteBuffer request, long timeoutMs);
 
-    /** A node left the cluster, or nothing is wanted of it any more: what it was asked fails at once. */
+    /** Immediately fails the in-flight requests to a broker that left the cluster or is no longer needed. */
     void disconnect(int nodeId);
 
     /**
-     * Answers requests of other nodes with {@code handler} from now on.
+     * Starts serving requests from other brokers with {@code handler}.
      *
-     * @param handler may look at the request until it returns, and no longer
+     * @param handler must not access the request buffer after it returns
      */
     Future<Void> serve(Function<ByteBuffer, Future<OutgoingMessage>> handler);
 
-    /** Answers no requests any more. */
+    /** Stops serving requests. */
     Future<Void> stop();
 }

@@ -11,19 +11,20 @@ import io.millrace.partition.HostedPartition;
 import io.millrace.replica.CopyBudget;
 
 /**
- * Holds back the copying of replicas that an operator throttles, as long as they are out of sync (KIP-73): a moved partition then
- * leaves room for those that are served. Replicas in sync are neither held back nor counted.
+ * Throttles replication to the replicas that an operator has marked as throttled, while they are out of sync (KIP-73),
+ * so that a reassignment leaves bandwidth for other partitions. In-sync replicas are neither throttled nor counted.
  *
- * <p>One instance for what this node sends as a leader, one for what it fetches as a follower; owned by the context that does so.
+ * <p>A broker has one instance for the leader side and one for the follower side, each owned by the context that does
+ * that work.
  */
 public final class ReplicationThrottle {
-    /** Which end of the copying this node is. */
+    /** This broker's side of the replication. */
     public enum Side {
         LEADER,
         FOLLOWER
     }
 
-    /** After how long whoever was held back looks again. */
+    /** The interval at which a throttled fetch is rechecked. */
     static final long LOOK_AGAIN_MS = 50;
 
     private final Side side;
@@ -40,7 +41,7 @@ public final class ReplicationThrottle {
         this.clock = clock;
     }
 
-    /** Whether the replica of {@code followerId} gets no records now. */
+    /** Returns whether the replica on {@code followerId} is currently throttled. */
     boolean holds(HostedPartition hosted, int followerId) {
         if (!isMarked(hosted)) {
             return false;
@@ -49,7 +50,7 @@ public final class ReplicationThrottle {
         return budget.isSpent(clock.nowNanos()) && !isInSync(image, hosted, followerId);
     }
 
-    /** Notes that records were copied to the replica of {@code followerId}. */
+    /** Records bytes replicated to the replica on {@code followerId}. */
     void copied(HostedPartition hosted, int followerId, int byteCount) {
         if (byteCount > 0 && isMarked(hosted) && !isInSync(follow(), hosted, followerId)) {
             budget.spend(byteCount, clock.nowNanos());
@@ -62,7 +63,7 @@ public final class ReplicationThrottle {
                 .contain(hosted.topicPartition().partition(), startup.nodeId());
     }
 
-    /** The present image, whose rate is in force from now on. */
+    /** Applies the rate from the current image, and returns that image. */
     private ClusterImage follow() {
         ClusterImage image = cluster.image();
         if (image.version() != knownVersion) {

@@ -11,9 +11,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /**
- * A follower's wish for the next records of one partition, standing at the leader until it is answered.
+ * A follower's fetch for one partition, parked at the leader until it can be completed.
  *
- * <p>Owned by the session's context. Thread-safe where partition owners call it: they only claim its one wake-up.
+ * <p>Owned by the session's context. The calls made by partition owners are thread-safe, because they only claim its
+ * single wake-up.
  */
 final class StandingFetch implements FetchWaiter {
     private final HostedPartition hosted;
@@ -21,19 +22,22 @@ final class StandingFetch implements FetchWaiter {
     private final Consumer<StandingFetch> onReady;
     private final AtomicBoolean waiting = new AtomicBoolean();
 
-    /** Where the owners' contexts read how far the follower is. */
+    /** Volatile because the partition owners' contexts read the follower's progress from it. */
     private volatile PartitionFetch fetch;
 
-    /** High watermark the follower was last told. */
+    /** The high watermark last sent to the follower. */
     private long toldHighWatermark;
 
-    /** Log start the follower was last told; a log that was never cut at its beginning needs no telling. */
+    /**
+     * The log start offset last sent to the follower. No update is needed while nothing has been deleted from the log's
+     * start.
+     */
     private long toldLogStart;
 
-    /** Whether the follower waits for an answer with content. */
+    /** Whether the follower is waiting for more than an offset update. */
     private boolean standing;
 
-    /** Whether the leader has counted what the follower acknowledged last. */
+    /** Whether the leader has recorded the follower's latest acknowledgement. */
     private boolean counted;
 
     StandingFetch(HostedPartition hosted, PartitionFetch fetch, Context context, Consumer<StandingFetch> onReady) {
@@ -63,11 +67,11 @@ final class StandingFetch implements FetchWaiter {
         counted = now;
     }
 
-    /** The follower told where it stands now; whether it waits for an answer. */
+    /** Updates the follower's position, and returns whether it is waiting for a response. */
     boolean renew(PartitionFetch next) {
         toldHighWatermark = next.highWatermark();
         if (next.logStart() != PartitionFetch.NOT_SAID) {
-            toldLogStart = next.logStart(); // Told again, until it is on the follower's disk.
+            toldLogStart = next.logStart(); // Resent until the follower has persisted it.
         }
         if (next.wanted()) {
             fetch = next;
@@ -76,18 +80,19 @@ final class StandingFetch implements FetchWaiter {
         return standing;
     }
 
-    /** An answer with content is on its way; the follower renews this when it has applied it. */
+    /** Marks the fetch as completed. The follower renews it after applying the response. */
     void answered() {
         standing = false;
     }
 
-    // ---- what to answer
+    // ---- choosing the response
 
     /**
-     * Why there is something else to say than records; empty when the logs agree.
+     * Returns the response to send instead of records: not leader (an empty inner value), diverging or out of range.
+     * Returns empty if the logs agree.
      *
-     * @param asked where the follower stands
-     * @param snapshot what the partition serves now
+     * @param asked the follower's position
+     * @param snapshot the partition's current state
      */
     Optional<Optional<LeaderAnswer>> objection(PartitionFetch asked, PartitionSnapshot snapshot) {
         if (snapshot.closed().isPresent() || snapshot.leaderEpoch() != asked.leaderEpoch()) {
@@ -98,7 +103,9 @@ final class StandingFetch implements FetchWaiter {
                     hosted.log().endOffsetForEpoch(asked.point().lastFetchedEpoch());
             if (end.isEmpty()) {
                 return Optional.of(
-                        Optional.empty()); // Newer than this leader: only a message from another term says that.
+                        Optional
+                                .empty()); // An epoch newer than this leader's can only come from a message of another
+                                           // epoch.
             }
             if (end.get().leaderEpoch() < asked.point().lastFetchedEpoch()
                     || end.get().endOffsetExclusive() < asked.fetchOffset()) {
@@ -118,7 +125,7 @@ final class StandingFetch implements FetchWaiter {
         return snapshot.logEnd().offset() > fetch.fetchOffset();
     }
 
-    /** Whether the high watermark or the log start moved since the follower was told. */
+    /** Returns whether the high watermark or log start offset has advanced since it was last sent. */
     boolean hasNews(PartitionSnapshot snapshot) {
         return standing
                 && snapshot.leaderEpoch() == fetch.leaderEpoch()
@@ -127,7 +134,10 @@ final class StandingFetch implements FetchWaiter {
                 && objection(fetch, snapshot).isEmpty();
     }
 
-    /** Whether there is news that somebody may wait for: where the log starts, before anything else comes. */
+    /**
+     * Returns whether the log start offset has advanced. A request may be waiting on that update, so it must not wait
+     * for records.
+     */
     boolean hasUrgentNews(PartitionSnapshot snapshot) {
         return snapshot.logStartOffset() > toldLogStart && hasNews(snapshot);
     }
@@ -140,10 +150,11 @@ final class StandingFetch implements FetchWaiter {
     // ---- waiting
 
     /**
-     * Stands on the partition; {@link #onReady} is called once when there is more. Looks once more so that no wake-up is lost.
+     * Parks the fetch on the partition. {@link #onReady} is called once when there is more data. Rechecks after
+     * registering, so that no wake-up is lost.
      *
-     * @param seen what the partition served when it was found to have nothing more
-     * @return false when there is more by now, so that this does not wait
+     * @param seen the partition's state when it was found to have no more data
+     * @return false if there is more data by now, in which case the fetch is not parked
      */
     boolean await(PartitionSnapshot seen) {
         waiting.set(true);

@@ -1,15 +1,16 @@
 /**
- * Copying of logs between nodes: followers fetch from leaders, many partitions in one stream.
+ * Log replication between brokers. Followers fetch from leaders, with many partitions in one session.
  *
  * <pre>
- *   follower's node                                              leader's node
- *   owner ─ FollowerPosition ─► ReplicaFetching ─► ReplicaFetcher ══ request: where my partitions stand ══► ReplicaFetchServer
+ *   follower broker                                              leader broker
+ *   owner ─ FollowerPosition ─► ReplicaFetching ─► ReplicaFetcher ══ request: changed fetch positions ════► ReplicaFetchServer
  *     ▲                                               │                                                       FollowerSession
- *     └────────────── LeaderAnswer ◄──────────────────┘ ◄══ reply: records, high watermarks, divergences ══════┘ ◄─ owner: log end moved
+ *     └────────────── LeaderAnswer ◄──────────────────┘ ◄══ response: records, high watermarks, divergences ═══┘ ◄─ owner: log end moved
  * </pre>
  *
- * <p>Words from other nodes are hints: every answer repeats the question, and the owners check term and offset again. What is
- * lost or doubled costs time and not data. May depend on partition, record, storage, cluster, config and common.
+ * <p>Messages from other brokers are only hints: every response echoes its request's position, and the partition owners
+ * verify the leader epoch and offset again. A lost or duplicated message costs time but never data. May depend on
+ * partition, record, storage, cluster, config and common.
  */
 @NullMarked
 package io.millrace.replication;

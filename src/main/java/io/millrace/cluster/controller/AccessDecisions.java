@@ -17,11 +17,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** Decides about access rules, and about who has a role where that comes as a rule. Pure. */
+/** Evaluates ACL changes, including role assignments that are expressed as ACLs. Pure. */
 public final class AccessDecisions {
     private AccessDecisions() {}
 
-    /** Adds rules; those that exist stay as they are. The reply says how many are new. */
+    /** Creates ACLs, leaving existing ones unchanged. The reply is the number created. */
     public static Decision<Integer> add(ClusterState state, List<AccessRule> wanted) {
         AccessRules rules = state.image().security().rules();
         Map<ResourcePattern, Set<AccessRule>> after = new LinkedHashMap<>();
@@ -44,7 +44,7 @@ public final class AccessDecisions {
         return new Decision<>(changes(after, roles), added);
     }
 
-    /** Removes all rules that at least one of the filters takes; the reply has for each filter the rules that it took. */
+    /** Deletes all ACLs that match any of the filters. The reply lists the matches of each filter. */
     public static Decision<List<List<AccessRule>>> remove(ClusterState state, List<Predicate<AccessRule>> filters) {
         List<List<AccessRule>> taken = new ArrayList<>();
         filters.forEach(filter -> taken.add(new ArrayList<>()));

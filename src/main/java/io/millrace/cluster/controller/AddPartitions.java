@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Command: give a topic more partitions. Immutable.
+ * A command to add partitions to a topic. Immutable.
  *
- * @param count how many it has afterwards
- * @param assignments replicas of each new partition, where the client chose them
+ * @param count the new total partition count
+ * @param assignments the replicas of each new partition, if the client assigned them
  */
 public record AddPartitions(String topic, int count, Optional<List<List<Integer>>> assignments) {
     public AddPartitions {

@@ -3,31 +3,31 @@ package io.millrace.cluster.controller;
 import java.util.List;
 
 /**
- * Command: change configs of a topic, of a group, of a node, or of all nodes. Immutable.
+ * A command to alter the configs of a topic, a group, a broker or all brokers. Immutable.
  *
- * @param replace the operations are all the target shall have, instead of being applied to what it has
+ * @param replace whether the operations replace all existing overrides instead of being applied incrementally
  */
 public record AlterConfig(Target target, List<ConfigOperation> operations, boolean replace) {
     public AlterConfig {
         operations = List.copyOf(operations);
     }
 
-    /** Whose configs. */
+    /** The resource whose configs are altered. */
     public sealed interface Target {}
 
-    /** A topic's own configs. */
+    /** A topic's config overrides. */
     public record TopicTarget(String topic) implements Target {}
 
-    /** A group's own configs. */
+    /** A group's config overrides. */
     public record GroupTarget(String groupId) implements Target {}
 
-    /** A subscription to figures of clients. */
+    /** A client metrics subscription. */
     public record ClientMetricsTarget(String subscription) implements Target {}
 
     /**
-     * A node's configs.
+     * A broker's dynamic configs.
      *
-     * @param nodeId {@code ClusterImage.CLUSTER_DEFAULT} for all nodes
+     * @param nodeId {@code ClusterImage.CLUSTER_DEFAULT} for all brokers
      */
     public record BrokerTarget(int nodeId) implements Target {}
 }

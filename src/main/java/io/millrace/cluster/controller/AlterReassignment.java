@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Command: move a partition to other replicas. Immutable.
+ * A command to reassign a partition. Immutable.
  *
- * @param replicas the whole new set, preferred leader first; empty takes back the move that is under way
- * @param anyCount whether there may be more or fewer of them than there are
+ * @param replicas the complete target replica set, preferred leader first; empty cancels the reassignment in progress
+ * @param anyCount whether the replication factor may change
  */
 public record AlterReassignment(String topic, int partition, Optional<List<Integer>> replicas, boolean anyCount) {
     public AlterReassignment {

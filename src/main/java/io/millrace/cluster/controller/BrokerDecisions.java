@@ -25,7 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
-/** Decides about the nodes of a cluster: who joins, who may lead, who stops, who leaves. Immutable. */
+/** The broker lifecycle: registration, readiness, controlled shutdown and unregistration. Immutable. */
 public final class BrokerDecisions {
     private final BrokerConfig startup;
 
@@ -34,10 +34,11 @@ public final class BrokerDecisions {
     }
 
     /**
-     * Registers a starting node, not ready yet, in a new broker epoch. What it led has no leader now, and where it may have
-     * lost records it is no longer in sync.
+     * Registers a starting broker, not ready yet, with a new broker epoch. The partitions that it led become
+     * leaderless, and it leaves the ISR wherever it may have lost records.
      *
-     * <p>One without its disks is refused while they may hold the only copies of something; after a restore they do not, see {@link #lostBy}.
+     * <p>A broker that starts without its disks is rejected if they may hold the only copy of a partition. After a
+     * cluster restore they do not; see {@link #lostBy}.
      */
     public Decision<Outcome<BrokerRegistration>> register(ClusterState state, BrokerStart start) {
         String cluster = state.image().clusterId();
@@ -83,14 +84,17 @@ public final class BrokerDecisions {
         return new Decision<>(changes, Outcome.done(registered));
     }
 
-    /** Lets the controller make a starting node active: it follows the metadata and its partitions are open. */
+    /**
+     * Marks a starting broker as ready for the controller to unfence: it has applied the metadata and opened its
+     * partitions.
+     */
     public static Decision<Boolean> ready(ClusterState state, int nodeId, UUID incarnation) {
         return change(state, nodeId, incarnation, State.STARTING, State.FENCED);
     }
 
     /**
-     * Moves leaders away from a node that is about to stop. Partitions that nobody else can lead have no leader from now on:
-     * who asks another node as soon as this one is gone must not be sent to it.
+     * Performs a controlled shutdown by moving leadership off the broker. Partitions with no other eligible leader
+     * become leaderless now, so that other brokers do not direct clients to this one once it has stopped.
      */
     public static Decision<Boolean> stop(ClusterState state, int nodeId, UUID incarnation) {
         Decision<Boolean> stopping = change(state, nodeId, incarnation, State.ACTIVE, State.STOPPING);
@@ -104,7 +108,7 @@ public final class BrokerDecisions {
         return new Decision<>(changes, true);
     }
 
-    /** Takes a node out of the cluster; refused while it runs or has replicas. */
+    /** Unregisters a broker. Rejected while the broker is running or has replicas. */
     public static Decision<Outcome<BrokerRegistration>> unregister(ClusterState state, int nodeId) {
         BrokerRegistration broker = state.image().brokers().get(nodeId);
         if (broker == null) {
@@ -124,7 +128,7 @@ public final class BrokerDecisions {
         return new Decision<>(List.of(new BrokerUnregistered(nodeId)), Outcome.done(broker));
     }
 
-    /** How many partitions have a replica on a node. */
+    /** Returns the number of partitions with a replica on the broker. */
     public static long replicasOn(ClusterImage image, int nodeId) {
         return image.topicsById().values().stream()
                 .flatMap(topic -> topic.partitions().stream())
@@ -132,7 +136,7 @@ public final class BrokerDecisions {
                 .count();
     }
 
-    /** Partitions whose only up-to-date copies were on the disks that a node starts without. */
+    /** Returns the partitions whose only up-to-date replica was on the disks that the broker is starting without. */
     public static List<String> lostBy(ClusterState state, BrokerStart start) {
         return start.previousStop() != PreviousStop.NONE
                 ? List.of()
@@ -166,8 +170,9 @@ public final class BrokerDecisions {
     }
 
     /**
-     * A new process does not go on with a term of the one before. In-sync sets it may stay in are left to the controller, which
-     * knows who else is alive: after a stop of all nodes the others are registered as active and are not.
+     * A restarted broker never resumes the leader epoch of its previous process. ISRs in which it may stay are left to
+     * the controller, which knows who else is alive: after a full shutdown, the other brokers are still registered as
+     * active.
      */
     private static Optional<PartitionRegistration> restarted(
             PartitionRegistration partition, int nodeId, boolean mayHaveLost) {

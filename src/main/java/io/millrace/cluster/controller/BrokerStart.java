@@ -6,10 +6,10 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Command: register a node whose process has just started. Immutable.
+ * A command to register a broker whose process has just started. Immutable.
  *
- * @param clusterId of the node's log directories; empty when they are new
- * @param incarnation made anew for this process
+ * @param clusterId the cluster ID in the broker's log directories; empty if they are new
+ * @param incarnation generated for this process
  */
 public record BrokerStart(
         int nodeId,
@@ -22,13 +22,13 @@ public record BrokerStart(
         endpoints = List.copyOf(endpoints);
     }
 
-    /** How the process before this one ended, which tells what its disks hold. */
+    /** How the previous process ended, which determines what is on its disks. */
     public enum PreviousStop {
-        /** It left its marker: everything is on disk. */
+        /** It wrote the clean shutdown marker, so everything is on disk. */
         CLEAN,
-        /** It left no marker: what was flushed is on disk. */
+        /** It wrote no marker, so only flushed data is known to be on disk. */
         CRASHED,
-        /** There was none: the disks are new, or were replaced. */
+        /** There was no previous process: the disks are new or were replaced. */
         NONE
     }
 }

@@ -31,9 +31,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Decides about configs to be altered. Immutable. */
+/** Validates and evaluates config changes. Immutable. */
 final class ConfigDecisions {
-    /** A string has at most 32,767 bytes on the wire, and a character up to three: so many fit, whatever they are. */
+    /** A protocol string holds at most 32,767 bytes and a character takes up to three, so this many always fit. */
     private static final int MAX_GROUP_ID_CHARS = 32_767 / 3;
 
     private final BrokerConfig startup;
@@ -139,7 +139,7 @@ final class ConfigDecisions {
         }
         for (ConfigOperation operation : command.operations()) {
             if (operation.kind() == ConfigOperation.Kind.DELETE) {
-                continue; // Whatever its name: an override may be older than the keys of today.
+                continue; // Any key can be deleted: an override may predate the current keys.
             }
             Optional<ConfigKey> key = ConfigTable.ofNode(operation.key());
             if (key.isEmpty()) {
@@ -178,7 +178,10 @@ final class ConfigDecisions {
         return after.map(overrides -> new BrokerConfigChanged(nodeId, overrides));
     }
 
-    /** A topic with copies in the store whose policy is a default that these overrides turn to compaction. */
+    /**
+     * Returns a topic with data in remote storage whose default cleanup policy these overrides would change to
+     * compaction.
+     */
     private Optional<String> newlyCompactedInStore(ClusterImage image, Map<String, String> overrides) {
         BrokerConfig now = EffectiveConfigs.ofBroker(startup, image);
         BrokerConfig then = startup.withDynamic(overrides, Map.of());
@@ -195,7 +198,10 @@ final class ConfigDecisions {
                 .min(String::compareTo);
     }
 
-    /** What {@code before} becomes; lists grow and shrink from their effective value, which may be a default. */
+    /**
+     * Applies the operations to {@code before}. Append and subtract start from the effective value, which may be a
+     * default.
+     */
     private static Outcome<Map<String, String>> operate(
             ConfigTable table, Map<String, String> before, List<ConfigValue> effective, AlterConfig command) {
         Map<String, String> after = new HashMap<>(command.replace() ? Map.of() : before);

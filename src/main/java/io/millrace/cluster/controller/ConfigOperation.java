@@ -5,20 +5,20 @@ import java.util.Optional;
 /**
  * One operation on one config key. Immutable.
  *
- * @param value empty for a delete, and when a client sent none
+ * @param value empty for a delete, or if the client sent none
  */
 public record ConfigOperation(Kind kind, String key, Optional<String> value) {
-    /** What is done to the key. */
+    /** The operation type. */
     public enum Kind {
         SET,
         DELETE,
-        /** Adds to a list. */
+        /** Appends to a list value. */
         APPEND,
-        /** Takes from a list. */
+        /** Removes from a list value. */
         SUBTRACT
     }
 
-    /** Without the value, which may be a password. */
+    /** Omits the value, which may be a password. */
     @Override
     public String toString() {
         return kind + " " + key;

@@ -29,15 +29,15 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
 /**
- * Decides what becomes of a command to change the cluster's metadata: pure, a state and a command in, changes and a
- * reply out. One refusal in a command does not touch the rest of it. Owned by the controller's worker, for its source of
- * random topic ids.
+ * Evaluates commands that change the cluster metadata. Pure: a state and a command go in, changes and a reply come out.
+ * Rejecting one item of a request does not affect the others. Owned by the controller's worker, because of its random
+ * source for topic IDs.
  */
 public final class Controller {
-    /** More partitions than this in one command would stop everything else for too long. */
+    /** A command with more partitions would block all other commands for too long. */
     public static final int MAX_PARTITIONS_PER_COMMAND = 10_000;
 
-    /** Producer ids that are claimed at once. */
+    /** The number of producer IDs allocated per block. */
     public static final int PRODUCER_ID_BLOCK = 1_000;
 
     private final BrokerConfig startup;
@@ -47,10 +47,10 @@ public final class Controller {
     private final ConfigDecisions configs;
 
     /**
-     * A controller.
+     * Creates a controller.
      *
-     * @param startup what this node was started with
-     * @param random source of topic ids
+     * @param startup this broker's static config
+     * @param random the source of topic IDs
      */
     public Controller(BrokerConfig startup, RandomGenerator random, HeapBudget heap) {
         this.partitionHeap = heap.account(HeapUse.PARTITIONS);
@@ -59,12 +59,12 @@ public final class Controller {
         this.configs = new ConfigDecisions(startup);
     }
 
-    /** A controller with the default heap limits. */
+    /** Creates a controller with the default heap limits. */
     public Controller(BrokerConfig startup, RandomGenerator random) {
         this(startup, random, HeapBudget.ofThisJvm());
     }
 
-    /** Creates topics; the reply has one outcome for each, in the same order. */
+    /** Creates topics. The reply has one outcome per command, in order. */
     public Decision<List<Outcome<TopicRegistration>>> createTopics(
             ClusterState state, List<CreateTopic> commands, boolean validateOnly) {
         long partitions = commands.stream()
@@ -81,8 +81,8 @@ public final class Controller {
     }
 
     /**
-     * Deletes topics; the reply has what each was, in the same order. One that is named more than once stays, because such a request
-     * is a mistake and nobody knows which.
+     * Deletes topics. The reply has each topic's last registration, in order. A topic named more than once is not
+     * deleted, because such a request is a mistake and its intent is unclear.
      */
     public Decision<List<Outcome<TopicRegistration>>> deleteTopics(ClusterState state, List<TopicSelector> selectors) {
         List<MetadataChange> changes = new ArrayList<>();
@@ -104,7 +104,7 @@ public final class Controller {
         return new Decision<>(changes, reply);
     }
 
-    /** Gives topics more partitions; the reply has one outcome for each, in the same order. */
+    /** Adds partitions to topics. The reply has one outcome per command, in order. */
     public Decision<List<Outcome<PartitionsAdded>>> addPartitions(
             ClusterState state, List<AddPartitions> commands, boolean validateOnly) {
         long partitions =
@@ -117,14 +117,14 @@ public final class Controller {
         return validateOnly ? new Decision<>(List.of(), decision.reply()) : decision;
     }
 
-    /** Alters configs; the reply has one outcome for each, in the same order. */
+    /** Alters configs. The reply has one outcome per command, in order. */
     public Decision<List<Outcome<MetadataChange>>> alterConfigs(
             ClusterState state, List<AlterConfig> commands, boolean validateOnly) {
         Decision<List<Outcome<MetadataChange>>> decision = inTurn(state, commands, configs::alter);
         return validateOnly ? new Decision<>(List.of(), decision.reply()) : decision;
     }
 
-    /** Moves partitions to other replicas; the reply has one outcome for each, in the same order. */
+    /** Reassigns partitions. The reply has one outcome per command, in order. */
     public Decision<List<Outcome<PartitionChanged>>> reassign(ClusterState state, List<AlterReassignment> commands) {
         return inTurn(state, commands, admitted(state, ReassignmentDecisions::alter));
     }
@@ -137,12 +137,12 @@ public final class Controller {
         return outcome instanceof Outcome.Done<TopicRegistration> ? decision : new Decision<>(List.of(), outcome);
     }
 
-    /** Elects leaders; the reply has one outcome for each, in the same order. */
+    /** Elects partition leaders. The reply has one outcome per command, in order. */
     public Decision<List<Outcome<PartitionChanged>>> electLeaders(ClusterState state, List<ElectLeader> commands) {
         return inTurn(state, commands, ReassignmentDecisions::elect);
     }
 
-    /** Claims the next block of producer ids; the reply is its first. */
+    /** Allocates the next block of producer IDs. The reply is its first ID. */
     public Decision<Long> claimProducerIds(ClusterState state) {
         long first = state.nextProducerId();
         return new Decision<>(List.of(new ProducerIdsClaimed(first + PRODUCER_ID_BLOCK)), first);
@@ -190,14 +190,17 @@ public final class Controller {
         return new PartitionAdmission(partitionHeap, startup.nodeId(), state.image(), replicaLoad);
     }
 
-    /** Also rejects the commands of one request whose new replicas do not fit the brokers' heaps. */
+    /**
+     * Wraps a decision so that it also rejects the commands of a request whose new replicas would exceed the brokers'
+     * heap limits.
+     */
     private <C, T extends MetadataChange> BiFunction<ClusterImage, C, Outcome<T>> admitted(
             ClusterState state, BiFunction<ClusterImage, C, Outcome<T>> decide) {
         PartitionAdmission admission = admission(state);
         return (image, command) -> admission.admit(image, decide.apply(image, command), change -> List.of(change));
     }
 
-    /** Decides each command on the image that the ones before it leave behind. */
+    /** Evaluates each command against the image left by the previous ones. */
     private static <C, T extends MetadataChange> Decision<List<Outcome<T>>> inTurn(
             ClusterState state, List<C> commands, BiFunction<ClusterImage, C, Outcome<T>> decide) {
         ClusterState current = state;

@@ -9,14 +9,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
-/** Decides who decides: pure, asked by every node about itself. The commit makes sure that one of them wins. */
+/** Elects the controller. Pure. Each broker evaluates its own candidacy, and the commit ensures that only one wins. */
 public final class ControllerElection {
     private ControllerElection() {}
 
     /**
-     * Makes a node the controller when there is none that lives, and no node of a lower number would take over.
+     * Makes this broker the controller if there is no live controller and no broker with a lower ID would take over.
      *
-     * @param members incarnations of the nodes that {@code self} sees alive
+     * @param members the incarnations of the brokers that {@code self} sees as alive
      */
     public static List<MetadataChange> decide(ClusterState state, int self, Map<Integer, UUID> members) {
         if (state.controllerEpoch() > 0 && able(state, state.image().controllerId(), members)) {
@@ -27,7 +27,7 @@ public final class ControllerElection {
         return first ? List.of(new ControllerElected(self, state.controllerEpoch() + 1)) : List.of();
     }
 
-    /** Whether a node decides now what nobody asked for. */
+    /** Returns whether the broker is the active controller. */
     public static boolean isController(ClusterState state, int self) {
         return state.controllerEpoch() > 0 && state.image().controllerId() == self;
     }

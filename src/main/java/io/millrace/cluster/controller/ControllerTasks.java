@@ -18,21 +18,21 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * What the controller does without being asked: fences and unfences nodes, elects leaders, finishes reassignments, empties
- * nodes that are to leave. It looks at the whole state each time and names what is missing, so that an event that got lost
- * or a controller that died half-way does no harm. Immutable.
+ * The controller's reconciliation loop: fences and unfences brokers, elects leaders, completes reassignments and drains
+ * brokers that are being decommissioned. Each run derives the required changes from the full state, so a lost event or
+ * a controller failure midway does no harm. Immutable.
  */
 public final class ControllerTasks {
-    /** Partitions that are on their way off draining nodes at the same time. */
+    /** The maximum number of partitions being moved off draining brokers at a time. */
     static final int MAX_DRAINING_PARTITIONS = 100;
 
-    /** Config of a node by which an operator asks for it to be emptied. */
+    /** The broker config with which an operator requests draining. */
     static final String DRAINING_KEY = "node.draining";
 
     /**
-     * Names the changes that the state needs now; none when it is right as it is.
+     * Returns the changes that the state requires; empty if there are none.
      *
-     * @param members incarnations of the nodes that are alive
+     * @param members the incarnations of the live brokers
      */
     public List<MetadataChange> decide(ClusterState state, Map<Integer, UUID> members) {
         Map<Integer, BrokerRegistration> brokers = new HashMap<>(state.image().brokers());
@@ -60,7 +60,10 @@ public final class ControllerTasks {
         return changes;
     }
 
-    /** A node that is gone is fenced, in whichever state it went; one that is back in the same process is active again. */
+    /**
+     * An absent broker is fenced, whatever its previous state. One that returns with the same incarnation becomes
+     * active again.
+     */
     private static State nextState(State state, boolean here) {
         return switch (state) {
             case STARTING -> state;
@@ -75,13 +78,16 @@ public final class ControllerTasks {
         return Boolean.parseBoolean(wish);
     }
 
-    /** Gives partitions of draining nodes new homes, some at a time; those that change anyway wait for the next round. */
+    /**
+     * Reassigns partitions of draining brokers in batches. Partitions that already have a change in this run wait for
+     * the next.
+     */
     private List<MetadataChange> drainings(ClusterImage image, List<MetadataChange> settled) {
         boolean any = image.brokers().values().stream().anyMatch(BrokerRegistration::draining);
         return any && settled.isEmpty() ? new DrainPlan(image).next(MAX_DRAINING_PARTITIONS) : List.of();
     }
 
-    /** Deleted topics need not be remembered for nodes that left the cluster. */
+    /** Stops tracking deleted topics for brokers that have left the cluster. */
     private static List<MetadataChange> abandoned(ClusterState state) {
         List<MetadataChange> cleared = new ArrayList<>();
         state.deletedTopics()
@@ -92,9 +98,9 @@ public final class ControllerTasks {
     }
 
     /**
-     * Gives leadership back to preferred replicas on nodes that lead too little of what they should.
+     * Moves leadership back to the preferred replicas on brokers whose leader imbalance is too high.
      *
-     * @param imbalancePercent how much of what a node should lead may be led by others
+     * @param imbalancePercent the percentage of a broker's preferred partitions that other brokers may lead
      */
     public List<MetadataChange> rebalance(ClusterImage image, int imbalancePercent) {
         Map<Integer, Integer> preferred = new HashMap<>();

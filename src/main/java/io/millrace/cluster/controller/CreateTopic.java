@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Command: create a topic. Immutable.
+ * A command to create a topic. Immutable.
  *
  * @param partitions -1 for the default
  * @param replicationFactor -1 for the default
- * @param assignments replicas by partition where the client chose them; then both numbers must be -1
- * @param configs as set operations
+ * @param assignments the replicas by partition if the client assigned them, in which case both counts must be -1
+ * @param configs the topic configs, as set operations
  */
 public record CreateTopic(
         String name,
@@ -17,7 +17,7 @@ public record CreateTopic(
         int replicationFactor,
         Map<Integer, List<Integer>> assignments,
         List<ConfigOperation> configs) {
-    /** Stands for "the broker's default". */
+    /** Selects the broker's default. */
     public static final int DEFAULT = -1;
 
     public CreateTopic {
@@ -25,7 +25,7 @@ public record CreateTopic(
         configs = List.copyOf(configs);
     }
 
-    /** A topic with every default. */
+    /** Returns a command that uses all defaults. */
     public static CreateTopic withDefaults(String name) {
         return new CreateTopic(name, DEFAULT, DEFAULT, Map.of(), List.of());
     }

@@ -4,9 +4,9 @@ import io.millrace.cluster.MetadataChange;
 import java.util.List;
 
 /**
- * What the controller made of a command: changes to commit, and the reply once they are. Immutable.
+ * The result of evaluating a command: the changes to commit, and the reply to send once they are committed. Immutable.
  *
- * @param changes empty when nothing is to be changed
+ * @param changes empty if nothing needs to change
  */
 public record Decision<R>(List<MetadataChange> changes, R reply) {
     public Decision {

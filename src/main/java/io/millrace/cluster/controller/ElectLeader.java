@@ -1,12 +1,12 @@
 package io.millrace.cluster.controller;
 
-/** Command: elect a leader of one partition. Immutable. */
+/** A command to elect the leader of one partition. Immutable. */
 public record ElectLeader(String topic, int partition, Kind kind) {
-    /** By which rule. */
+    /** The election type. */
     public enum Kind {
-        /** The first replica, which must be in sync. */
+        /** Elects the first replica, which must be in the ISR. */
         PREFERRED,
-        /** Any replica that is alive when none in sync is: loses what the others had not copied. */
+        /** Elects any live replica if no ISR member is alive. Records that it had not replicated are lost. */
         UNCLEAN
     }
 }

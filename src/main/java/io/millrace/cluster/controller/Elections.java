@@ -9,11 +9,11 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Who leads a partition and who is in sync, given what the brokers are good for. Immutable.
+ * Derives a partition's leader and ISR from the broker states. Immutable.
  *
- * <p>Leaders come from the in-sync set, with {@link #uncleanly} as the one exception. A broker that is not active leaves an
- * in-sync set as long as an active one remains in it; when none does, the set stays as it is, since each of its members
- * may be the one that comes back.
+ * <p>Leaders are elected from the ISR, except by {@link #uncleanly}. An inactive broker is removed from an ISR as long
+ * as an active member remains. If none does, the ISR is left unchanged, since any of its members may be the one that
+ * returns.
  */
 final class Elections {
     private final Map<Integer, BrokerRegistration> brokers;
@@ -22,7 +22,7 @@ final class Elections {
         this.brokers = brokers;
     }
 
-    /** What a partition has to become because of the brokers' states; empty when it is right as it is. */
+    /** Returns the partition as the broker states require it; empty if no change is needed. */
     Optional<PartitionRegistration> settle(PartitionRegistration partition) {
         List<Integer> active = partition.isr().stream().filter(this::active).toList();
         if (active.isEmpty()) {
@@ -38,13 +38,13 @@ final class Elections {
         return active.equals(partition.isr()) ? Optional.empty() : Optional.of(partition.withIsr(active));
     }
 
-    /** Who of some in-sync replicas leads from now on; nobody while none of them is active. */
+    /** Chooses the leader among the given in-sync replicas; no leader if none of them is active. */
     int next(PartitionRegistration partition, List<Integer> inSync) {
         List<Integer> active = inSync.stream().filter(this::active).toList();
         return active.isEmpty() ? PartitionRegistration.NO_LEADER : best(partition, active);
     }
 
-    /** What a partition becomes when its replicas in transfer have arrived; empty while they have not. */
+    /** Returns the partition with its reassignment completed; empty until the new replicas have caught up. */
     Optional<PartitionRegistration> complete(PartitionRegistration partition) {
         List<Integer> isr = partition.isr().stream()
                 .filter(node -> !partition.removing().contains(node))
@@ -60,7 +60,7 @@ final class Elections {
         return Optional.of(partition.on(partition.targetReplicas(), isr, leader, List.of(), List.of()));
     }
 
-    /** A partition led by its preferred replica; empty when it is already, or when that one cannot lead now. */
+    /** Elects the preferred replica; empty if it already leads or is not eligible. */
     Optional<PartitionRegistration> preferably(PartitionRegistration partition) {
         int preferred = partition.targetReplicas().get(0);
         boolean able = partition.leader() != preferred
@@ -70,7 +70,7 @@ final class Elections {
         return able ? Optional.of(partition.ledBy(preferred, partition.isr())) : Optional.empty();
     }
 
-    /** A partition led by a replica that was not in sync, which loses records; empty when no replica is active. */
+    /** Elects an out-of-sync replica, which loses records; empty if no replica is active. */
     Optional<PartitionRegistration> uncleanly(PartitionRegistration partition) {
         return inOrder(partition)
                 .filter(this::active)
@@ -82,7 +82,7 @@ final class Elections {
         return Stream.concat(partition.targetReplicas().stream(), partition.replicas().stream());
     }
 
-    /** The first candidate in the order of preference; one that is being drained only if all are. */
+    /** Returns the first candidate in preference order, choosing a draining broker only if all are draining. */
     private int best(PartitionRegistration partition, List<Integer> candidates) {
         Predicate<Integer> stays = node -> !draining(node);
         return inOrder(partition)

@@ -16,11 +16,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 
-/** Decides about the in-sync sets that leaders propose (KIP-497). Stateless. */
+/** Evaluates the ISR changes that partition leaders propose (KIP-497). Stateless. */
 public final class IsrDecisions {
     private IsrDecisions() {}
 
-    /** Accepts what the leader of the present term proposes about the present version, as long as all members may be in. */
+    /** Accepts a proposal if its leader epoch and partition epoch are current and all proposed members are eligible. */
     public static Decision<IsrOutcome> change(ClusterState state, IsrProposal proposal) {
         Optional<PartitionRegistration> found =
                 state.image().topic(proposal.topicId()).flatMap(topic -> topic.partition(proposal.partition()));
@@ -52,11 +52,12 @@ public final class IsrDecisions {
     }
 
     /**
-     * Takes a node out of the in-sync sets of partitions that it lost records of, where others remain in them; what it leads of
-     * those gets another leader at once, as clients take a partition without one for trouble. Where another node leads a new term begins all the same, so that it
-     * forgets what the replica had before: the replica may come in again only with what it has then.
+     * Removes a broker from the ISR of each partition in which it lost records, provided that other members remain.
+     * Partitions that it leads get a new leader immediately, since clients treat a leaderless partition as an error. If
+     * another broker leads, the leader epoch is still incremented so that the leader forgets the replica's earlier
+     * progress, and the replica can rejoin only based on what it has now.
      *
-     * @param lost whether the node lost records of a partition of a topic
+     * @param lost tests whether the broker lost records of a topic's partition
      */
     public static Decision<Boolean> withdraw(
             ClusterState state, int nodeId, BiPredicate<TopicRegistration, Integer> lost) {
@@ -76,12 +77,12 @@ public final class IsrDecisions {
         return new Decision<>(changes, !changes.isEmpty());
     }
 
-    /** As {@link #withdraw(ClusterState, int, BiPredicate)}, for one partition. */
+    /** Like {@link #withdraw(ClusterState, int, BiPredicate)}, for one partition. */
     public static Decision<Boolean> withdraw(ClusterState state, int nodeId, TopicId topicId, int partition) {
         return withdraw(state, nodeId, (topic, number) -> topic.id().equals(topicId) && number == partition);
     }
 
-    /** Whether this very proposal took effect already, and its leader does not know. */
+    /** Returns whether this is a retry of a proposal that has already been committed. */
     private static boolean isRepetition(IsrProposal proposal, PartitionRegistration current, List<Integer> isr) {
         return current.leader() == proposal.leader()
                 && current.leaderEpoch() == proposal.leaderEpoch()

@@ -1,12 +1,12 @@
 package io.millrace.cluster.controller;
 
 /**
- * A replica in a proposed in-sync set, as its leader knows it. Immutable.
+ * A replica in a proposed ISR, as known to the leader. Immutable.
  *
- * @param brokerEpoch incarnation of the node that the leader counted as caught up, or {@link #ANY_EPOCH}; a node that has
- *     restarted since may have lost records and must not be let in on its old progress (KIP-903)
+ * @param brokerEpoch the broker epoch in which the leader saw the replica catch up, or {@link #ANY_EPOCH}; a broker
+ *     that has restarted since may have lost records and must not join based on its earlier progress (KIP-903)
  */
 public record IsrMember(int nodeId, long brokerEpoch) {
-    /** The leader does not know the incarnation: of itself, or of a replica that stays in the set. */
+    /** Used where the leader does not know the broker epoch: for itself, or for a replica that stays in the ISR. */
     public static final long ANY_EPOCH = -1;
 }

@@ -3,17 +3,20 @@ package io.millrace.cluster.controller;
 import io.millrace.cluster.PartitionRegistration;
 import io.millrace.common.Refusal;
 
-/** What came of an {@link IsrProposal}. Immutable. */
+/** The result of an {@link IsrProposal}. Immutable. */
 public sealed interface IsrOutcome {
-    /** The change is durable; this is the partition with it. */
+    /** The change is durable, and {@code registration} includes it. */
     record Accepted(PartitionRegistration registration) implements IsrOutcome {}
 
-    /** The partition has moved on, to this; the proposal has not taken effect, unless this is its effect. */
+    /**
+     * The partition has since changed to {@code current}. The proposal did not take effect, unless {@code current} is
+     * its result.
+     */
     record Stale(PartitionRegistration current) implements IsrOutcome {}
 
     /**
-     * Nothing was changed by this call: a proposed member is fenced, restarted or no replica any more, the partition is gone,
-     * or nobody can decide now.
+     * This call changed nothing: a proposed member is fenced, has restarted or is no longer a replica, the partition
+     * was deleted, or the proposal cannot be processed now.
      */
     record Refused(Refusal refusal) implements IsrOutcome {}
 }

@@ -4,12 +4,12 @@ import io.millrace.common.TopicId;
 import java.util.List;
 
 /**
- * A leader's wish to change the in-sync set of a partition it leads (KIP-497). Immutable.
+ * A leader's request to change a partition's ISR, like Kafka's AlterPartition (KIP-497). Immutable.
  *
- * @param leader the proposing node
- * @param leaderEpoch its term; the proposal is void in any other
- * @param partitionEpoch version of the registration that this change starts from; void on any other
- * @param isr the whole new set, the leader included
+ * @param leader the proposing broker
+ * @param leaderEpoch the proposal is valid only in this leader epoch
+ * @param partitionEpoch the proposal is valid only against this partition epoch
+ * @param isr the complete new ISR, including the leader
  */
 public record IsrProposal(
         TopicId topicId, int partition, int leader, int leaderEpoch, int partitionEpoch, List<IsrMember> isr) {

@@ -13,17 +13,17 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Decides which kinds of changes a cluster may make: those that all its nodes follow. A node that met a change it cannot read would
- * stand still, and the metadata of all with it. Pure.
+ * Enforces the feature level, so that a cluster commits only changes that all of its brokers support. A broker that
+ * received an unreadable change would stall, and the cluster's metadata with it. Pure.
  */
 public final class LevelDecisions {
     private LevelDecisions() {}
 
     /**
-     * Raises the level to what all nodes follow. For that each must be here: what one follows that is away is not known. Afterwards
-     * nodes may be away, since only versions that follow the level come back.
+     * Raises the feature level to the highest that all brokers support. All brokers must be up, since the level of one
+     * that is down is unknown. Brokers may be down afterwards, because only versions that support the level can rejoin.
      *
-     * @param followed how far each member follows, by node id
+     * @param followed the highest level that each member supports, by node ID
      */
     public static List<MetadataChange> raise(ClusterState state, Map<Integer, Integer> followed) {
         int all = followed.values().stream().mapToInt(Integer::intValue).min().orElse(0);
@@ -33,14 +33,14 @@ public final class LevelDecisions {
                 : List.of();
     }
 
-    /** A change that changes nothing. That it is committed shows that the state it was decided on was the latest. */
+    /** Returns a no-op change. Committing it proves that the state it was computed from was the latest. */
     public static MetadataChange confirm(ClusterState state) {
         return new LevelRaised(state.level());
     }
 
     /**
-     * Lets changes through that all nodes follow, behind the new level where that is what it takes; refuses others and says who does
-     * not follow.
+     * Admits changes that all brokers support, prepending a level increase if one is needed. Rejects other changes,
+     * naming the brokers that lack support.
      */
     public static Outcome<List<MetadataChange>> admit(
             ClusterState state, List<MetadataChange> changes, Map<Integer, Integer> followed) {
@@ -57,7 +57,7 @@ public final class LevelDecisions {
         return Outcome.refused(Reason.UNSUPPORTED_VERSION, sentence(state, unknown.get(), followed));
     }
 
-    /** The new level itself needs nobody's leave: it is raised only where all follow it. */
+    /** A level increase needs no check itself, because it is made only if all brokers support it. */
     private static Optional<ChangeKind> firstUnknown(ClusterState state, List<MetadataChange> changes) {
         return changes.stream()
                 .filter(change -> !(change instanceof LevelRaised))

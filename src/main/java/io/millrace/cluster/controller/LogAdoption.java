@@ -22,16 +22,16 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
- * Takes logs found at the start for topics where the metadata does not know them: directories that were copied here, or whose
- * metadata is lost.
+ * Adopts logs that are found at startup but are unknown to the metadata, because their directories were copied here or
+ * the metadata was lost.
  */
 public final class LogAdoption {
     private static final String KAFKA_METADATA_LOG = "__cluster_metadata";
 
-    /** For topics whose settings nobody knows: the default retention might delete what was meant to stay. */
+    /** For topics with unknown configs, where the default retention might delete data that was meant to be kept. */
     private static final Map<String, String> KEEP_ALL = Map.of("retention.ms", "-1", "retention.bytes", "-1");
 
-    /** Offsets of groups and states of transactions must not expire either, and there is one of each that counts. */
+    /** Committed offsets and transaction state must not expire either, but only the latest record per key matters. */
     private static final Map<String, String> KEEP_LATEST = Map.of("cleanup.policy", "compact");
 
     private LogAdoption() {}
@@ -39,19 +39,20 @@ public final class LogAdoption {
     /**
      * A log found in a log directory. Immutable.
      *
-     * @param topicId from its partition.metadata file; {@link TopicId#ZERO} when it has none
-     * @param latestLeaderEpoch last epoch that began in it; -1 when none did
-     * @param highestProducerId of the producers it remembers; -1 when there are none
+     * @param topicId from its partition.metadata file; {@link TopicId#ZERO} if it has none
+     * @param latestLeaderEpoch the latest leader epoch in the log; -1 if there is none
+     * @param highestProducerId the highest ID in its producer state; -1 if there is none
      */
     public record FoundLog(
             TopicId topicId, String topic, int partition, int latestLeaderEpoch, long highestProducerId) {}
 
     /**
-     * Decides which topics and partitions to adopt. A topic with gaps in its partitions gets them all, since offsets of
-     * keys depend on the count, and leadership begins in an epoch above all that was written. Logs of deleted topics are not adopted, and forgotten once they are gone from the disks.
+     * Decides which topics and partitions to adopt. Gaps in a topic's partitions are filled, since the placement of
+     * keys depends on the partition count, and leadership starts in an epoch above any in the log. Logs of deleted
+     * topics are not adopted, and those topics are forgotten once their logs are gone from disk.
      *
-     * @param nodeId this node, which leads what it adopts
-     * @param freshIds ids for topics from times before topics had ids
+     * @param nodeId this broker, which leads the adopted partitions
+     * @param freshIds supplies IDs for topics that predate topic IDs
      */
     public static Decision<List<String>> decide(
             ClusterState state, List<FoundLog> found, int nodeId, Supplier<TopicId> freshIds) {
@@ -77,10 +78,10 @@ public final class LogAdoption {
     }
 
     /**
-     * Logs that a Kafka has left behind and did not know any more when it ended: of topics whose deletion was under way. They are
-     * remembered as deleted, so that no later start adopts them.
+     * Handles stray logs that Kafka left on disk because their topics were still being deleted when it stopped. They
+     * are recorded as deleted, so that no later startup adopts them.
      *
-     * @param state with everything that this Kafka knew
+     * @param state the state including all metadata imported from Kafka
      */
     public static Decision<List<String>> leaveStrays(ClusterState state, List<FoundLog> found, int nodeId) {
         Map<TopicId, String> strays = new HashMap<>();
@@ -98,12 +99,15 @@ public final class LogAdoption {
                 strays.values().stream().sorted().toList());
     }
 
-    /** Settings of a topic of which none are known. */
+    /** Returns the safe configs for a topic whose real configs are unknown. */
     private static Map<String, String> untilKnown(String topic) {
         return InternalTopics.contains(topic) && !InternalTopics.keepsAll(topic) ? KEEP_LATEST : KEEP_ALL;
     }
 
-    /** Whether a topic was adopted without its settings, by this version or an older one, and nobody has given it any since. */
+    /**
+     * Returns whether the topic was adopted without its configs, by this or an older version, and has not been
+     * configured since.
+     */
     public static boolean lacksSettings(TopicRegistration topic) {
         return topic.overrides().isEmpty()
                 || topic.overrides().equals(untilKnown(topic.name()))

@@ -12,17 +12,18 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Decides how a cluster goes on when the disks of most nodes are lost for good: those that are left become all there is of it. Lost nodes stay
- * replicas, so they copy everything when nodes of their numbers come with empty directories.
+ * Computes the metadata for recovering a cluster that has permanently lost the disks of most brokers. The survivors
+ * become the whole cluster. Lost brokers stay in the replica assignments, so replacements with the same IDs and empty
+ * log directories replicate everything.
  */
 public final class LostMajority {
     private LostMajority() {}
 
     /**
-     * What the nodes that are left lack.
+     * The data that the surviving brokers lack.
      *
-     * @param behind partitions whose copies here were not in sync, so that acknowledged records may be missing
-     * @param gone partitions without any copy here; they begin anew, empty
+     * @param behind partitions whose surviving replicas were out of sync, so acknowledged records may be missing
+     * @param gone partitions with no surviving replica, which restart empty
      */
     public record Losses(List<String> behind, List<String> gone) {
         public Losses {
@@ -32,9 +33,9 @@ public final class LostMajority {
     }
 
     /**
-     * Strikes the lost nodes out.
+     * Removes the lost brokers.
      *
-     * @param lost registered nodes, but not all
+     * @param lost some, but not all, of the registered brokers
      */
     public static Decision<Losses> goOnWithout(ClusterState state, Set<Integer> lost) {
         List<Integer> left =

@@ -36,15 +36,15 @@ import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
 
-/** Decides about links to other clusters and the topics that come by them. Immutable. */
+/** Evaluates changes to mirror links and mirror topics. Immutable. */
 public final class MirrorDecisions {
     /**
-     * By so much the term goes up when a mirror becomes this cluster's own: should the source live on, its next terms stay below, and
-     * nobody takes records of the one side for those of the other.
+     * The leader epoch increase on promotion. If the source stays alive, its later epochs remain lower, so records from
+     * the two clusters cannot be confused.
      */
     public static final int TERMS_APART = MirrorTopic.EPOCH_GAP;
 
-    /** Longer names would not fit into what is said about them. */
+    /** Limits the length so that the name fits into messages about the link. */
     private static final Pattern LINK_NAME = Pattern.compile("[a-zA-Z0-9._-]{1,100}");
 
     private static final int PRODUCER_ID_SPACES = 1 << 22;
@@ -68,7 +68,7 @@ public final class MirrorDecisions {
         return settings;
     }
 
-    /** Makes a link, or changes where it leads and what it brings. */
+    /** Creates a link, or changes its source and filters. */
     public Decision<Outcome<MirrorLink>> link(ClusterState state, MirrorLink wanted, RandomGenerator random) {
         MirrorLink before = state.image().mirrors().links().get(wanted.name());
         return store(
@@ -140,7 +140,7 @@ public final class MirrorDecisions {
         return new Decision<>(changes, true);
     }
 
-    /** Topics that follow themselves could not be written by anybody. */
+    /** Detects a link to this cluster itself, whose topics would mirror themselves and never be writable. */
     private static Optional<String> ownAddress(ClusterState state, MirrorLink wanted) {
         List<String> source = Arrays.stream(wanted.address().split(",", -1))
                 .map(String::strip)
@@ -155,14 +155,14 @@ public final class MirrorDecisions {
                         + " source cluster.");
     }
 
-    /** Producers of this cluster must never get a number that one of the source has in mirrored records. */
+    /** Chooses a producer ID range such that local producers never get an ID that appears in mirrored records. */
     private static long producerIds(ClusterState state, RandomGenerator random) {
         long space = state.nextProducerId() / MirrorLink.OWN_PRODUCER_IDS;
         long chosen = space > 0 ? space : 1 + random.nextInt(PRODUCER_ID_SPACES - 1);
         return chosen * MirrorLink.OWN_PRODUCER_IDS;
     }
 
-    /** Ends a link by which nothing comes any more. */
+    /** Deletes a link that no longer mirrors any topic. */
     public Decision<Outcome<MirrorLink>> unlink(ClusterState state, String name) {
         MirrorLink link = state.image().mirrors().links().get(name);
         if (link == null) {
@@ -181,7 +181,7 @@ public final class MirrorDecisions {
                                 .formatted(name, following.size(), following.get(0)));
     }
 
-    /** Topics that get their records by a link now. */
+    /** Returns the topics that currently replicate through the link. */
     public static List<TopicRegistration> following(ClusterImage image, String link) {
         return image.mirrors().topics().entrySet().stream()
                 .filter(entry ->
@@ -193,10 +193,10 @@ public final class MirrorDecisions {
     // ---- topics
 
     /**
-     * Makes mirrors of topics, and has those that exist follow the number of partitions and the settings at the source. The reply has one
-     * outcome for each, in the same order.
+     * Creates mirror topics, and syncs the partition count and configs of existing ones with the source. The reply has
+     * one outcome per topic, in order.
      *
-     * @param existing whether a topic that is here already, and is the same one by its id, may become a mirror
+     * @param existing whether an existing local topic with the same topic ID may become a mirror
      */
     public Decision<List<Outcome<String>>> mirror(
             ClusterState state, String link, List<SourceTopic> topics, boolean existing) {
@@ -217,7 +217,7 @@ public final class MirrorDecisions {
         return new Decision<>(changes, reply);
     }
 
-    /** Why nothing comes of a topic though all is well: it is this cluster's own, or was deleted here. */
+    /** Returns why a topic is intentionally not mirrored: it was promoted, or deleted locally. */
     public static Optional<String> staysAway(ClusterImage image, String link, SourceTopic topic) {
         if (image.topic(topic.id()).isPresent()) {
             return image.mirrors().sourceOf(topic.id()).isPresent()
@@ -250,10 +250,10 @@ public final class MirrorDecisions {
         if (here != null) {
             return existing
                     ? turn(image, link, here, topic)
-                    : Outcome.done(List.of()); // Our own since it was promoted.
+                    : Outcome.done(List.of()); // Promoted, so no longer a mirror.
         }
         return known != null && known.link().equals(link) && !existing
-                ? Outcome.done(List.of()) // Deleted here: it does not come back by itself.
+                ? Outcome.done(List.of()) // Deleted locally: not recreated automatically.
                 : create(image, link, topic);
     }
 
@@ -287,7 +287,7 @@ public final class MirrorDecisions {
                         new MirrorTopicChanged(topic.id(), new MirrorTopic(link, true))));
     }
 
-    /** A topic that was this cluster's own follows the other one from its next term on. */
+    /** Turns a local topic into a mirror of the source, starting with its next leader epoch. */
     private Outcome<List<MetadataChange>> turn(
             ClusterImage image, String link, TopicRegistration here, SourceTopic topic) {
         if (topic.settings().containsKey(MirrorLink.SETTING)) {
@@ -352,11 +352,12 @@ public final class MirrorDecisions {
                 .map(partitions -> List.of(new PartitionsAdded(here.id(), partitions)));
     }
 
-    // ---- terms
+    // ---- leader epochs
 
     /**
-     * Raises terms to those at the source: records of a later term than that of their partition would be taken for a mistake, and consumers
-     * that have heard of the later one would look for it for ever. The reply says how many were raised.
+     * Raises leader epochs to match the source. Otherwise records with a higher epoch than their partition would be
+     * treated as invalid, and consumers that have seen the higher epoch would wait for it forever. The reply is the
+     * number of epochs raised.
      */
     public static Decision<Integer> raiseTerms(ClusterState state, List<SeenTerm> seen) {
         List<MetadataChange> changes = new ArrayList<>();
@@ -374,10 +375,10 @@ public final class MirrorDecisions {
     }
 
     /**
-     * Makes mirrors this cluster's own, all in one commit: they can be written from then on, and nothing comes from the source any more. The
-     * reply has the names of those that were mirrors.
+     * Promotes mirror topics in a single commit. They become writable and stop replicating from the source. The reply
+     * has the names of the promoted topics.
      *
-     * @param topics which of those that came by the link
+     * @param topics selects among the link's topics
      */
     public static Decision<List<String>> promote(ClusterState state, String link, Predicate<String> topics) {
         List<MetadataChange> changes = new ArrayList<>();

@@ -22,14 +22,14 @@ import java.util.function.BiPredicate;
 import java.util.function.Function;
 
 /**
- * Settings of mirrors: at first what is in force at the source, wherever it was set there; later what is changed there, so that what
- * somebody sets here stays. Immutable.
+ * Syncs the configs of mirror topics. A new mirror gets the source's effective configs, at whatever level they were
+ * set. After that only changes at the source are applied, so local overrides are preserved. Immutable.
  */
 public final class MirrorSettings {
-    /** Without these the mirror would take other records than the source, or keep others: they always follow. */
+    /** Always synced, because otherwise the mirror would accept or retain different records than the source. */
     private static final Set<String> ALWAYS = Set.of("max.message.bytes", "cleanup.policy", "message.timestamp.type");
 
-    /** They name nodes of the source. */
+    /** Never synced, because they refer to the source's brokers. */
     private static final Set<String> NEVER =
             Set.of("leader.replication.throttled.replicas", "follower.replication.throttled.replicas");
 

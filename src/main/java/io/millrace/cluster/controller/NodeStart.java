@@ -18,23 +18,24 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/** Decides what the metadata has to learn when a standalone node starts: pure, once for each start. */
+/** Computes the metadata changes for the startup of a standalone broker. Pure; runs once per start. */
 public final class NodeStart {
     private NodeStart() {}
 
     /**
-     * Names the cluster, registers the node, adopts logs that the metadata does not know.
+     * Sets the cluster ID, registers the broker, and adopts logs that are unknown to the metadata.
      *
-     * <p>After a stop that was not clean, records that readers have seen may be gone (a power cut with flush.before.ack off): new
-     * ones would take their offsets. So each partition begins a new term, by which readers find out where the old one ended.
+     * <p>After an unclean shutdown, records that consumers have read may be gone (a power failure with flush.before.ack
+     * disabled), and new records would reuse their offsets. Each partition therefore starts a new leader epoch, which
+     * lets consumers detect the truncation.
      *
-     * <p>Logs may know of later terms and producers than the metadata, when that was restored from a copy or is lost: terms and producer
-     * ids go on above them.
+     * <p>If the metadata was lost or restored from a backup, the logs may contain higher leader epochs and producer IDs
+     * than it does. Both then continue above the values in the logs.
      *
-     * @param clusterId from the log directories; refused when the metadata is of another cluster
-     * @param stoppedCleanly whether every log is as long as it was at the last stop
-     * @param found every log in the log directories
-     * @return the changes, with the names of adopted topics as the reply
+     * @param clusterId from the log directories; rejected if the metadata belongs to another cluster
+     * @param stoppedCleanly whether every log is as long as it was at the last shutdown
+     * @param found all logs in the log directories
+     * @return the changes, with the names of the adopted topics as the reply
      */
     public static Outcome<Decision<List<String>>> decide(
             ClusterState state,

@@ -11,11 +11,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Decides about quotas. Pure. */
+/** Evaluates client quota changes. Pure. */
 public final class QuotaDecisions {
     private QuotaDecisions() {}
 
-    /** Sets and takes away limits; takes only changes without a complaint. */
+    /** Sets and removes quotas. The changes must already be valid. */
     public static Decision<Boolean> alter(ClusterState state, List<QuotaChange> wanted) {
         ClientQuotas quotas = state.image().security().quotas();
         List<MetadataChange> changes = new ArrayList<>();

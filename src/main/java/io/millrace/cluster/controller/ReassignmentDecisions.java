@@ -12,11 +12,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Decides about partitions that are to move to other replicas (KIP-455), and about leaders asked for by name. Stateless. */
+/** Evaluates partition reassignments (KIP-455) and explicitly requested leader elections. Stateless. */
 final class ReassignmentDecisions {
     private ReassignmentDecisions() {}
 
-    /** Begins a move, changes the target of one that is under way, or takes it back. */
+    /** Starts a reassignment, changes the target of one in progress, or cancels it. */
     static Outcome<PartitionChanged> alter(ClusterImage image, AlterReassignment command) {
         Optional<TopicRegistration> topic = image.topic(command.topic());
         Optional<PartitionRegistration> partition = partition(topic, command.partition());
@@ -29,7 +29,7 @@ final class ReassignmentDecisions {
         return changed.map(registration -> new PartitionChanged(topic.get().id(), registration));
     }
 
-    /** Elects a leader by the rule that the command names. */
+    /** Runs the type of leader election that the command requests. */
     static Outcome<PartitionChanged> elect(ClusterImage image, ElectLeader command) {
         Optional<TopicRegistration> topic = image.topic(command.topic());
         Optional<PartitionRegistration> found = partition(topic, command.partition());

@@ -4,9 +4,9 @@ import io.millrace.common.TopicId;
 import java.util.Optional;
 
 /**
- * Which deleted topic is to come back. Immutable.
+ * A command to restore a soft-deleted topic. Immutable.
  *
- * @param id of several that had the name; the one that was deleted last without it
- * @param newName what it is called from now on, if not as before
+ * @param id selects among deleted topics with the same name; if empty, the most recently deleted one
+ * @param newName the name to restore it under, if different
  */
 public record RestoreTopic(String name, Optional<TopicId> id, Optional<String> newName) {}

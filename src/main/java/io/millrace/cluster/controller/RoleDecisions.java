@@ -15,11 +15,11 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/** Decides about who has which role. Pure. */
+/** Evaluates role assignments. Pure. */
 public final class RoleDecisions {
     private RoleDecisions() {}
 
-    /** Gives a role to some and takes it from others; the reply says who has it then. */
+    /** Grants a role to some principals and revokes it from others. The reply is the resulting member set. */
     public static Decision<Set<String>> alter(
             ClusterState state, String role, Collection<String> gets, Collection<String> loses) {
         Change change = new Change(state);
@@ -28,7 +28,7 @@ public final class RoleDecisions {
         return new Decision<>(change.made(), Set.copyOf(change.of(role)));
     }
 
-    /** Roles as they are to be. Confined to the decision. */
+    /** Accumulates changes to role membership. Confined to one decision. */
     static final class Change {
         private final Roles before;
         private final Map<String, Set<String>> after = new TreeMap<>();
@@ -41,7 +41,7 @@ public final class RoleDecisions {
             return after.computeIfAbsent(role, name -> new TreeSet<>(before.of(name)));
         }
 
-        /** Whether the member had the role not yet. */
+        /** Grants the role, and returns whether the member did not have it before. */
         boolean give(RoleMember member) {
             return of(member.role()).add(member.member());
         }
@@ -50,7 +50,7 @@ public final class RoleDecisions {
             of(member.role()).remove(member.member());
         }
 
-        /** Takes roles away where the rule that says so is one of those that are to go. */
+        /** Revokes the role assignments whose ACL form matches the filter. */
         void takeWhere(Predicate<AccessRule> gone) {
             before.members()
                     .forEach((role, members) -> members.stream()

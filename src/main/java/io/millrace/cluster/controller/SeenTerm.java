@@ -2,5 +2,5 @@ package io.millrace.cluster.controller;
 
 import io.millrace.common.TopicId;
 
-/** A term in which a mirrored partition is led at its source. Immutable. */
+/** A leader epoch observed at the source of a mirrored partition. Immutable. */
 public record SeenTerm(TopicId topicId, int partition, int leaderEpoch) {}

@@ -20,11 +20,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Decides how long a deleted topic with records in the object store can come back, and brings it back. Stateless. */
+/**
+ * Manages soft deletion: how long a deleted topic with data in remote storage stays restorable, and its restoration.
+ * Stateless.
+ */
 public final class ShelfDecisions {
     private ShelfDecisions() {}
 
-    /** What is noted when a topic is deleted: nothing for one without records in the store, or while some nodes do not know this. */
+    /**
+     * Returns the changes that soft-delete a topic; none if it has no data in remote storage, or if some broker does
+     * not support soft deletion.
+     */
     static List<MetadataChange> shelve(ClusterState state, TopicRegistration topic) {
         boolean stored = topic.partitions().stream()
                 .anyMatch(partition -> state.image()
@@ -38,10 +44,10 @@ public final class ShelfDecisions {
     }
 
     /**
-     * Ends the time of deleted topics. The reply has partitions whose objects may go: those of topics that could not come back any more
-     * before this decision, so that nobody brings one back whose objects are being deleted.
+     * Expires soft-deleted topics. The reply lists the partitions whose objects may be deleted. It includes only topics
+     * that had expired before this decision, so a topic is never restored while its objects are being deleted.
      *
-     * @param delayMs for how long a topic can come back
+     * @param delayMs how long a deleted topic stays restorable
      */
     public static Decision<List<TierKey>> sweep(ClusterState state, long nowMs, long delayMs) {
         List<MetadataChange> changes = new ArrayList<>();
@@ -60,7 +66,7 @@ public final class ShelfDecisions {
         return new Decision<>(changes, over);
     }
 
-    /** Brings a topic back with its id, so that it has its objects. */
+    /** Restores a topic under its original ID, so that it finds its objects. */
     public static Decision<Outcome<TopicRegistration>> restore(ClusterState state, RestoreTopic command) {
         String name = command.name();
         Optional<TopicRegistration> found = state.shelved().values().stream()
@@ -118,7 +124,7 @@ public final class ShelfDecisions {
                 Outcome.done(restored));
     }
 
-    /** On the nodes it was on, as far as they are there; in a term behind the last. */
+    /** Reuses the previous brokers where they still exist, and starts a later leader epoch. */
     private static PartitionRegistration anew(PartitionRegistration before, List<Integer> nodes) {
         List<Integer> there =
                 before.targetReplicas().stream().filter(nodes::contains).toList();

@@ -5,10 +5,10 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A topic of another cluster that is to be mirrored here. Immutable.
+ * A topic in the source cluster that is to be mirrored. Immutable.
  *
- * @param settings in force there, by Kafka's names, with those that come from its brokers
- * @param changed of these, the names of those that were changed there since the last look
+ * @param settings its effective configs at the source, by Kafka config name, including broker defaults
+ * @param changed the names of the configs that changed at the source since the last poll
  */
 public record SourceTopic(
         TopicId id,

@@ -10,13 +10,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Decides what is known of the records in the object store: the word of the leader of the present term, about what it was before. A leader
- * that was replaced, or whose word came late, changes nothing. Stateless.
+ * Evaluates updates to a partition's remote storage state. An update is a compare-and-set by the leader of the current
+ * epoch, so a deposed leader or a delayed update changes nothing. Stateless.
  */
 public final class TierDecisions {
     private TierDecisions() {}
 
-    /** The reply says whether the proposal is in place. */
+    /** Applies a proposal. The reply is whether it is in effect. */
     public static Decision<Boolean> change(ClusterState state, TierProposal proposal) {
         Optional<PartitionRegistration> partition =
                 state.image().topic(proposal.topicId()).flatMap(topic -> topic.partition(proposal.partition()));
@@ -31,7 +31,7 @@ public final class TierDecisions {
         boolean forward = now.isEmpty()
                 || (after.startOffset() >= now.get().startOffset()
                         && after.endOffset() >= now.get().endOffset());
-        // The log of a mirror may still be cut where its source's was.
+        // A mirror's log may still be truncated to match its source.
         boolean own = state.image().mirrors().sourceOf(proposal.topicId()).isEmpty();
         return leads && own && forward && now.equals(proposal.before())
                 ? new Decision<>(
@@ -39,7 +39,10 @@ public final class TierDecisions {
                 : new Decision<>(List.of(), false);
     }
 
-    /** Forgets what a partition had, by the word of its leader that nothing of it is left. The reply says whether that is in force. */
+    /**
+     * Clears a partition's remote storage state after its leader reports that no objects remain. The reply is whether
+     * that is in effect.
+     */
     public static Decision<Boolean> end(ClusterState state, TierKey key, int leader, int leaderEpoch, TierMark last) {
         boolean leads = state.image()
                 .topic(key.topicId())
@@ -51,7 +54,7 @@ public final class TierDecisions {
                 : new Decision<>(List.of(), false);
     }
 
-    /** Forgets partitions of deleted topics whose objects are gone. */
+    /** Clears the state of deleted topics' partitions whose objects have been removed. */
     public static Decision<Boolean> forget(ClusterState state, List<TierKey> swept) {
         List<MetadataChange> changes = swept.stream()
                 .filter(key -> state.image().topic(key.topicId()).isEmpty())

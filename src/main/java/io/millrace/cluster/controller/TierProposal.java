@@ -5,9 +5,9 @@ import io.millrace.common.TopicId;
 import java.util.Optional;
 
 /**
- * What a leader wants to be known of a partition's records in the object store. Immutable.
+ * A leader's request to update a partition's remote storage state. Immutable.
  *
- * @param before what it goes on from
+ * @param before the expected current state
  */
 public record TierProposal(
         TopicId topicId, int partition, int leader, int leaderEpoch, Optional<TierMark> before, TierMark after) {}

@@ -9,9 +9,9 @@ import io.millrace.security.delegation.DelegationToken;
 import java.util.List;
 import java.util.Optional;
 
-/** Decides about delegation tokens. Pure. */
+/** Evaluates delegation token requests. Pure. */
 public final class TokenDecisions {
-    /** Everybody who can log in can make tokens, and all nodes keep them. */
+    /** The limit per requester. Any authenticated principal can create tokens, and every broker stores them. */
     static final int MOST_OF_ONE = 10_000;
 
     private TokenDecisions() {}
@@ -33,10 +33,10 @@ public final class TokenDecisions {
     }
 
     /**
-     * Has a token count until another time; the reply is until when it does.
+     * Changes a token's expiry time. The reply is the resulting expiry time.
      *
-     * @param principal who wants it
-     * @param untilMs empty to end it at once
+     * @param principal the requester
+     * @param untilMs empty to expire the token immediately
      */
     public static Decision<Outcome<Long>> extend(
             ClusterState state, String id, String principal, Optional<Long> untilMs, long nowMs) {
@@ -63,7 +63,7 @@ public final class TokenDecisions {
         return new Decision<>(List.of(new TokenChanged(id, Optional.of(extended))), Outcome.done(extended.expiryMs()));
     }
 
-    /** Removes tokens that do not count any more; the reply says how many. */
+    /** Removes expired tokens. The reply is the number removed. */
     public static Decision<Integer> removeExpired(ClusterState state, long nowMs) {
         List<MetadataChange> changes = tokens(state).stream()
                 .filter(token -> token.isExpired(nowMs))
@@ -72,7 +72,7 @@ public final class TokenDecisions {
         return new Decision<>(changes, changes.size());
     }
 
-    /** Ends the tokens that stand for a user who is gone. */
+    /** Expires the tokens that act on behalf of a deleted user. */
     static List<MetadataChange> endThoseOf(ClusterState state, String user) {
         return tokens(state).stream()
                 .filter(token -> token.user().equals(Optional.of(user)))

@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 
-/** Decides about one topic to be created or to be given partitions. Owned by the controller's worker. */
+/** Evaluates the creation of one topic, or the addition of partitions to it. Owned by the controller's worker. */
 final class TopicDecisions {
     private final BrokerConfig startup;
     private final RandomGenerator random;
@@ -53,7 +53,7 @@ final class TopicDecisions {
                         new TopicRegistration(TopicId.random(random), command.name(), overrides, partitions)));
     }
 
-    /** Why a topic of this name cannot have the object store that its settings want; empty as a rule. */
+    /** Returns why a topic with this name cannot use the tiered storage that its configs enable; normally empty. */
     static Optional<String> tieringComplaint(String name, Map<String, String> overrides) {
         return InternalTopics.isReplayed(name)
                         && Boolean.parseBoolean(overrides
@@ -65,14 +65,14 @@ final class TopicDecisions {
                 : Optional.empty();
     }
 
-    /** Why no new topic can have a name; empty when it can. */
+    /** Returns why the name cannot be used for a new topic; empty if it can. */
     static Optional<Refusal> unusable(ClusterImage image, String name) {
         Optional<String> badName = TopicNames.complaint(name);
         if (badName.isPresent()) {
             return Optional.of(new Refusal(Reason.INVALID_TOPIC, badName.get()));
         }
         if (image.topic(name).isPresent()) {
-            // In Kafka's words, because scripts look for them.
+            // Kafka's exact wording, because scripts match on it.
             return Optional.of(new Refusal(Reason.TOPIC_ALREADY_EXISTS, "Topic '" + name + "' already exists."));
         }
         return collidingWith(image, name)

@@ -5,15 +5,15 @@ import io.millrace.cluster.TopicRegistration;
 import io.millrace.common.TopicId;
 import java.util.Optional;
 
-/** A topic as a command names it: by name or by id. Immutable. */
+/** Identifies a topic in a command, by name or by ID. Immutable. */
 public sealed interface TopicSelector {
-    /** By name. */
+    /** Selects a topic by name. */
     record ByName(String name) implements TopicSelector {}
 
-    /** By id. */
+    /** Selects a topic by ID. */
     record ById(TopicId id) implements TopicSelector {}
 
-    /** The topic in an image. */
+    /** Looks up the topic in an image. */
     default Optional<TopicRegistration> find(ClusterImage image) {
         return this instanceof ByName byName ? image.topic(byName.name()) : image.topic(((ById) this).id());
     }

@@ -5,8 +5,8 @@ import io.millrace.security.login.ScramMechanism;
 import java.util.Optional;
 
 /**
- * One credential of a user to be set or taken away. Immutable.
+ * An upsert or deletion of one SCRAM credential. Immutable.
  *
- * @param credential empty to take it away
+ * @param credential empty to delete it
  */
 public record UserChange(String user, ScramMechanism mechanism, Optional<ScramCredential> credential) {}

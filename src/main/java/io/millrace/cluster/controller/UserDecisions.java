@@ -15,18 +15,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
-/** Decides about users. Pure. */
+/** Evaluates changes to users and their credentials. Pure. */
 public final class UserDecisions {
     private static final int SECRET_BYTES = 32;
 
     private UserDecisions() {}
 
     /**
-     * Sets and takes away credentials. With the first one the nodes begin to share a secret; with the last one of a user, delegation
-     * tokens that stand for the user end.
+     * Upserts and deletes credentials. The first credential in the cluster also creates the brokers' shared secret.
+     * Deleting a user's last credential expires the delegation tokens that act on that user's behalf.
      *
-     * @param random must be one that nobody can foresee
-     * @return for each change whether it was made: what does not exist cannot be taken away
+     * @param random must be cryptographically secure
+     * @return whether each change was applied; a credential that does not exist cannot be deleted
      */
     public static Decision<List<Boolean>> alter(ClusterState state, List<UserChange> wanted, RandomGenerator random) {
         Users users = state.image().security().users();
@@ -55,10 +55,10 @@ public final class UserDecisions {
     }
 
     /**
-     * Ends logins in browsers, up to one.
+     * Revokes an owner's browser sessions, up to and including a given one.
      *
-     * @param owner whose logins these are, as {@link EndedSessions} has it
-     * @param endMs when that one would have ended by itself
+     * @param owner the owner of the sessions, as identified in {@link EndedSessions}
+     * @param endMs the expiry time of that session
      */
     public static Decision<Boolean> endSessions(ClusterState state, String owner, long endMs, long nowMs) {
         EndedSessions before = state.image().security().users().ended();
@@ -68,9 +68,9 @@ public final class UserDecisions {
     }
 
     /**
-     * Has the nodes share a secret also where there are no users. The reply says whether they begin to.
+     * Creates the brokers' shared secret even if there are no users. The reply is whether it was created.
      *
-     * @param random must be one that nobody can foresee
+     * @param random must be cryptographically secure
      */
     public static Decision<Boolean> share(ClusterState state, RandomGenerator random) {
         List<MetadataChange> changes = secret(state.image().security().users(), random);

@@ -1,7 +1,7 @@
 /**
- * Every decision about the cluster's metadata: commands of clients, leaders and in-sync sets, reassignments, and what the
- * controller does by itself. Pure. May use cluster, cluster.controller.placement, common, common.memory, config, config.key, quota,
- * security.access, security.delegation and security.login.
+ * The controller logic behind all metadata changes: client commands, leader elections and ISR changes, reassignments,
+ * and background reconciliation. Pure. May use cluster, cluster.controller.placement, common, common.memory, config,
+ * config.key, quota, security.access, security.delegation and security.login.
  */
 @NullMarked
 package io.millrace.cluster.controller;

@@ -11,7 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The next moves that take replicas off the nodes that are to leave. Confined to the decision that makes it. */
+/** Plans the next reassignments that move replicas off draining brokers. Confined to the decision that creates it. */
 public final class DrainPlan {
     private final ClusterImage image;
     private final ReplicaPlacement placement;
@@ -29,7 +29,9 @@ public final class DrainPlan {
         }
     }
 
-    /** Moves of partitions that are not on their way already, as many as leave at most {@code maxMoving} on their way. */
+    /**
+     * Returns reassignments for partitions that are not already moving, keeping at most {@code maxMoving} in progress.
+     */
     public List<MetadataChange> next(int maxMoving) {
         List<MetadataChange> moves = new ArrayList<>();
         for (TopicRegistration topic : image.topicsById().values()) {

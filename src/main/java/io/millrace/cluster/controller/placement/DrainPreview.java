@@ -13,10 +13,10 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What it would come to if a node were to give its partitions to others. Immutable. The controller decides anew when it is
- * really asked for, some partitions at a time, so that the homes may differ then.
+ * A dry run of draining a broker. Immutable. During a real drain the controller plans again, in batches, so the target
+ * replicas may differ.
  *
- * @param stuck partitions that would stay, because no other node can take them
+ * @param stuck the partitions that would stay because no other broker can take them
  */
 public record DrainPreview(List<Move> moves, List<Place> stuck) {
     public DrainPreview {
@@ -27,7 +27,7 @@ public record DrainPreview(List<Move> moves, List<Place> stuck) {
     /** A partition with its replicas before and after. Immutable. */
     public record Move(String topic, int partition, List<Integer> from, List<Integer> to) {}
 
-    /** A partition that stays. Immutable. */
+    /** A partition that cannot be moved. Immutable. */
     public record Place(String topic, int partition) {}
 
     public static DrainPreview of(ClusterImage image, BrokerRegistration leaving) {

@@ -13,12 +13,12 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Evens out who has and who leads partitions. It begins with the replicas of today and changes one at a time as long as that makes the
- * spread more even, so that no more is copied than has to be; replicas stay on as many racks as they are on. Each step makes the sum of
- * the squares of all counts smaller, so that there is a last one. Confined to the proposal that makes it.
+ * Balances replicas and leaders across brokers. It starts from the current assignment and moves one replica at a time
+ * while that improves the balance, to avoid unnecessary data movement. A partition never ends up on fewer racks. Each
+ * step reduces the sum of the squared counts, so the search terminates. Confined to the proposal that creates it.
  */
 final class EvenSpread {
-    /** An even topic is worth more than any difference over all topics. */
+    /** A weight that makes balance within a topic outrank any imbalance across all topics. */
     private static final long OF_TOPIC = 1L << 32;
 
     private final ClusterImage image;
@@ -31,7 +31,7 @@ final class EvenSpread {
         this.brokers = List.copyOf(brokers);
     }
 
-    /** A partition on its way through the proposal. */
+    /** A partition and its tentative replicas. */
     record Placed(Place place, PartitionRegistration before, List<Integer> replicas) {
         Placed(Place place, PartitionRegistration before) {
             this(place, before, new ArrayList<>());
@@ -42,7 +42,7 @@ final class EvenSpread {
         }
     }
 
-    /** What each broker has of something, in each topic and in all. */
+    /** A count per broker, both per topic and in total. */
     private static final class Load {
         private final Map<String, Map<Integer, Integer>> ofTopics = new HashMap<>();
         private final Map<Integer, Integer> ofAll = new HashMap<>();
@@ -60,19 +60,22 @@ final class EvenSpread {
             return inTopic(topic, broker) * OF_TOPIC + ofAll.getOrDefault(broker, 0);
         }
 
-        /** How much evener it gets when one goes from a broker to another; not at all below 1. */
+        /**
+         * Returns how much moving one item between the brokers improves the balance. A result below 1 means no
+         * improvement.
+         */
         long gain(String topic, int from, int to) {
             return of(topic, from) - of(topic, to) - OF_TOPIC - 1;
         }
     }
 
-    /** Counts a partition that stays where it is. */
+    /** Counts a partition that is not being moved. */
     void count(String topic, List<Integer> nodes) {
         nodes.forEach(node -> replicas.add(topic, node, 1));
         leaders.add(topic, nodes.get(0), 1);
     }
 
-    /** Keeps what may stay, and fills up with the brokers that have the least. */
+    /** Keeps the replicas that can stay, and fills the remaining slots with the least loaded brokers. */
     void begin(Placed partition, int count) {
         List<Integer> chosen = partition.replicas();
         partition.before().targetReplicas().stream()
@@ -113,7 +116,7 @@ final class EvenSpread {
         }
     }
 
-    /** The best exchange of one replica of a partition, if any makes the spread more even. */
+    /** Makes the best single replica move for a partition, if any improves the balance. */
     private boolean moveOne(Placed partition) {
         String topic = partition.topic();
         List<Integer> nodes = partition.replicas();
@@ -161,8 +164,8 @@ final class EvenSpread {
     }
 
     /**
-     * Where no partition of the broker that leads too many is also on the one that leads too few: one in between takes over one of
-     * them and gives away another.
+     * Transfers leadership in two hops, for when the overloaded and the underloaded broker share no partition. An
+     * intermediate broker takes over one leadership and hands off another.
      */
     private boolean leadInTurn(List<Placed> partitions) {
         String topic = partitions.get(0).topic();
@@ -190,7 +193,7 @@ final class EvenSpread {
         return false;
     }
 
-    /** These nodes with another one at a place, or behind the last. */
+    /** Returns a copy of the list with the broker set at the given index, or appended. */
     private static List<Integer> with(List<Integer> nodes, int place, int node) {
         List<Integer> changed = new ArrayList<>(nodes);
         if (place == nodes.size()) {
@@ -201,7 +204,7 @@ final class EvenSpread {
         return changed;
     }
 
-    /** On how many racks these nodes are; a node without one is a rack of its own. */
+    /** Returns the number of distinct racks. A broker without a rack counts as its own. */
     private long racks(List<Integer> nodes) {
         return nodes.stream()
                 .map(node -> Optional.ofNullable(image.brokers().get(node))

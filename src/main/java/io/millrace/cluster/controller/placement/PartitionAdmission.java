@@ -19,8 +19,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Rejects new topics, partitions and replicas that would take any broker beyond {@code heap.partitions.max.bytes}. The limit of the
- * broker that decides is applied to all brokers. Internal topics are always admitted.
+ * Rejects new topics, partitions and replicas that would take any broker beyond {@code heap.partitions.max.bytes}. The
+ * limit of the broker that evaluates the request is applied to all brokers. Internal topics are always admitted.
  *
  * <p>One instance serves one request, and counts what it has admitted for the earlier items.
  */
@@ -34,7 +34,7 @@ public final class PartitionAdmission {
     /**
      * Starts a request.
      *
-     * @param account of the broker that decides, which has the ID {@code nodeId}
+     * @param account the heap account of the evaluating broker, whose ID is {@code nodeId}
      * @param start the image before the request
      * @param existing the counts of an earlier request, which are brought up to date, or new ones
      */
@@ -45,7 +45,10 @@ public final class PartitionAdmission {
         this.existing = existing;
     }
 
-    /** Passes on a decision that is rejected already or whose changes to {@code image} fit, and rejects any other. */
+    /**
+     * Returns the outcome unchanged if it is already a rejection or its changes to {@code image} fit. Otherwise returns
+     * a rejection.
+     */
     public <T> Outcome<T> admit(ClusterImage image, Outcome<T> decided, Function<T, List<MetadataChange>> changes) {
         return decided.flatMap(value -> rejection(image, changes.apply(value))
                 .<Outcome<T>>map(message -> Outcome.refused(Refusal.Reason.POLICY_VIOLATION, message))
@@ -84,7 +87,7 @@ public final class PartitionAdmission {
         long newBytes = admitted.bytesOn(node) + added.bytesOn(node);
         long bytes = existing.bytesOn(node) + newBytes;
         if (added.replicasOn(node) == 0) {
-            // A full broker still takes metadata, within a margin, so that brokers added to the cluster can be used.
+            // A full broker still accepts metadata, within a margin, so that brokers added to the cluster can be used.
             return bytes <= account.limitBytes() + account.limitBytes() / 10;
         }
         return bytes <= account.limitBytes() && (node != nodeId || account.admits(newBytes));

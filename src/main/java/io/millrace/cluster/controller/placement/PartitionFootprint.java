@@ -3,7 +3,10 @@ package io.millrace.cluster.controller.placement;
 import io.millrace.cluster.PartitionRegistration;
 import io.millrace.cluster.TopicRegistration;
 
-/** Estimates of the heap that topics take on a broker, rounded up from measurements of busy partitions with three replicas. */
+/**
+ * Estimates of the heap that topics use on a broker, rounded up from measurements of busy partitions with three
+ * replicas.
+ */
 public final class PartitionFootprint {
     /** A topic, on every broker. */
     static final long TOPIC_BYTES = 2_048;
@@ -11,12 +14,12 @@ public final class PartitionFootprint {
     /** The metadata of a partition, on every broker. */
     static final long PARTITION_BYTES = 512;
 
-    /** A replica with one segment, on the broker that has it. */
+    /** A replica with one segment, on the broker that hosts it. */
     static final long REPLICA_BYTES = 11_264;
 
     private PartitionFootprint() {}
 
-    /** How many replicas of one topic fit this much heap. */
+    /** Returns how many replicas of one topic fit into this much heap. */
     public static long replicasIn(long bytes) {
         return bytes / (REPLICA_BYTES + PARTITION_BYTES);
     }

@@ -18,15 +18,15 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Chooses replicas for new partitions, and checks those that a client chose. Immutable.
+ * Assigns replicas for new partitions, and validates manual assignments. Immutable.
  *
- * <p>Leaders go round the brokers, beginning where the name of the topic says, so that a plan comes true when nothing changes
- * meanwhile; the other replicas follow on the ring, first those in racks that have none yet. Brokers
- * that are not active come last: they are taken only when there are too few others, and are in sync with nothing.
+ * <p>Leaders are assigned round-robin from a starting point derived from the topic name, so a dry run matches the real
+ * assignment if nothing changes in between. The other replicas are the next brokers on the ring, preferring racks that
+ * have no replica yet. Inactive brokers are used only if there are too few active ones, and start outside the ISR.
  */
 public final class ReplicaPlacement {
     private final Map<Integer, BrokerRegistration> registered;
-    /** Brokers that may lead now, those of different racks next to each other as far as possible. */
+    /** The brokers eligible to lead, with racks alternating as far as possible. */
     private final List<BrokerRegistration> ring;
 
     private final List<BrokerRegistration> spare;
@@ -42,7 +42,7 @@ public final class ReplicaPlacement {
         spare = candidates.stream().filter(broker -> !broker.active()).toList();
     }
 
-    /** Spreads partitions over the brokers in turn, each partition's leader one broker further. */
+    /** Assigns partitions round-robin, advancing the leader by one broker per partition. */
     public Outcome<List<PartitionRegistration>> place(
             String topic, int firstPartition, int count, int replicationFactor) {
         if (replicationFactor > ring.size() + spare.size() || ring.isEmpty()) {
@@ -59,7 +59,7 @@ public final class ReplicaPlacement {
         return Outcome.done(placed);
     }
 
-    /** Takes the replicas a client chose, one list for each new partition. */
+    /** Validates and applies a manual assignment, with one replica list per new partition. */
     public Outcome<List<PartitionRegistration>> manual(
             int firstPartition, List<List<Integer>> assignments, int replicationFactor) {
         List<PartitionRegistration> placed = new ArrayList<>(assignments.size());
@@ -76,7 +76,7 @@ public final class ReplicaPlacement {
         return Outcome.done(placed);
     }
 
-    /** The best broker for one more replica of a partition: another rack first, then whoever has the fewest. */
+    /** Chooses the broker for an additional replica: prefers an unused rack, then the fewest replicas. */
     Optional<Integer> another(List<Integer> replicas, Map<Integer, Integer> replicaCounts) {
         Set<String> racks = new HashSet<>();
         replicas.stream()
@@ -94,7 +94,7 @@ public final class ReplicaPlacement {
         return broker.rack().filter(racks::contains).isPresent();
     }
 
-    /** Goes round twice: first over racks that are not in the set yet, then over what is left. */
+    /** Makes two passes over the ring: first over racks not yet used, then over the remaining brokers. */
     private List<Integer> replicas(String topic, int partition, int replicationFactor) {
         int leader = Math.floorMod(topic.hashCode() + partition, ring.size());
         int shift = ring.size() > 2 ? (partition / ring.size()) % (ring.size() - 1) : 0;
@@ -118,7 +118,7 @@ public final class ReplicaPlacement {
                 .toList();
     }
 
-    /** One of each rack in turn, always in the same order, so that whoever follows on the ring is chosen equally often. */
+    /** Interleaves the racks in a fixed order, so that followers on the ring are chosen equally often. */
     private static List<BrokerRegistration> alternating(List<BrokerRegistration> brokers) {
         Map<String, Deque<BrokerRegistration>> racks = new LinkedHashMap<>();
         for (BrokerRegistration broker : brokers) {

@@ -13,21 +13,21 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Where partitions should be so that brokers share them evenly: each topic first, then all of them together. Immutable; nothing moves
- * by it.
+ * A proposed reassignment that balances partitions across brokers, first within each topic and then overall. Immutable.
+ * Creating one moves nothing.
  */
 public record SpreadProposal(List<Move> moves) {
     public SpreadProposal {
         moves = List.copyOf(moves);
     }
 
-    /** A partition by its name. Immutable. */
+    /** A partition, identified by topic name and index. Immutable. */
     public record Place(String topic, int partition) {}
 
     /**
      * A partition with its replicas before and after, preferred leader first. Immutable.
      *
-     * @param leader now, or {@link PartitionRegistration#NO_LEADER}
+     * @param leader the current leader, or {@link PartitionRegistration#NO_LEADER}
      */
     public record Move(Place place, int leader, List<Integer> from, List<Integer> to) {
         public Move {
@@ -36,7 +36,7 @@ public record SpreadProposal(List<Move> moves) {
         }
     }
 
-    /** Brokers that may get replicas: those that are there and do not leave. */
+    /** Returns the brokers eligible for new replicas: those that are up and not draining. */
     public static List<Integer> candidates(ClusterImage image) {
         return image.brokers().values().stream()
                 .filter(broker -> broker.active() && !broker.draining())
@@ -46,11 +46,11 @@ public record SpreadProposal(List<Move> moves) {
     }
 
     /**
-     * A proposal for some partitions; those that are not there are left out. One that is to keep its copies stays where it is when there
-     * are fewer brokers than that, and so does one without a leader: nobody could copy it.
+     * Computes a proposal for the given partitions, ignoring those that do not exist. A partition stays in place if it
+     * needs more replicas than there are brokers, or if it has no leader to replicate from.
      *
-     * @param brokers to choose from
-     * @param replicaCount of each partition; empty for as many as it has
+     * @param brokers the candidate brokers
+     * @param replicaCount the target replication factor; empty to keep each partition's current one
      */
     public static SpreadProposal of(
             ClusterImage image, List<Place> places, List<Integer> brokers, Optional<Integer> replicaCount) {
