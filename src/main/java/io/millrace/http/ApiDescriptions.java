@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * What people read about operations and their parameters in the OpenAPI document: a resource of the jar, so that all sentences
- * stand in one place. Immutable.
+ * The descriptions of operations and parameters in the OpenAPI document. They are loaded from a jar resource, which
+ * keeps all the text in one place. Immutable.
  */
 final class ApiDescriptions {
     private static final String RESOURCE = "openapi/descriptions.json";
@@ -39,7 +39,7 @@ final class ApiDescriptions {
         }
     }
 
-    /** Adds a sentence to each operation, and to each of its parameters what it is. */
+    /** Adds a description to each operation and to each of its parameters. */
     void addTo(JsonObject paths) {
         for (Map.Entry<String, Object> path : paths) {
             for (Map.Entry<String, Object> verb : (JsonObject) path.getValue()) {

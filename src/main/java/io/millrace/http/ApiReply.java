@@ -5,9 +5,9 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 
 /**
- * The whole answer to a request. Immutable once handed over.
+ * A complete HTTP response. Immutable once published.
  *
- * @param mediaType empty when there is no body
+ * @param mediaType empty if there is no body
  */
 public record ApiReply(int status, String mediaType, Buffer body) {
     public static final String JSON = "application/json";

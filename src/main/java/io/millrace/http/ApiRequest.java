@@ -7,14 +7,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A request, read completely. Immutable.
+ * A fully read HTTP request. Immutable.
  *
- * @param target path and query as the client sent them
- * @param path parameters of the path by name, decoded
- * @param query parameters of the query by name, decoded; each at most once
- * @param headers the few that resources look at, by lower-case name, and what the server found out: {@code scheme},
- *     {@code dialect}, {@link #EXCHANGE}, and who sent it
- * @param rights of who sent it
+ * @param target the path and query as the client sent them
+ * @param path the decoded path parameters by name
+ * @param query the decoded query parameters by name; each occurs at most once
+ * @param headers the headers that resources use, by lowercase name, plus values that the server adds: {@code scheme},
+ *     {@code dialect}, {@link #EXCHANGE} and the caller's identity
+ * @param rights the caller's permissions
  */
 public record ApiRequest(
         HttpMethod method,
@@ -24,7 +24,7 @@ public record ApiRequest(
         Map<String, String> headers,
         Buffer body,
         Rights rights) {
-    /** What tells this request from all others, where somebody wants to know whether its answer arrived. */
+    /** The header with the request's unique ID, set for routes that track response delivery. */
     public static final String EXCHANGE = "exchange";
 
     public ApiRequest {
@@ -33,7 +33,7 @@ public record ApiRequest(
         headers = Map.copyOf(headers);
     }
 
-    /** What a node asks by itself. */
+    /** Creates an internal request, issued by the broker itself. */
     public ApiRequest(
             HttpMethod method,
             String target,
@@ -44,22 +44,22 @@ public record ApiRequest(
         this(method, target, path, query, headers, body, Rights.OF_NODE);
     }
 
-    /** The same request of somebody. */
+    /** Returns a copy with the given caller. */
     public ApiRequest by(Rights caller) {
         return new ApiRequest(method, target, path, query, headers, body, caller);
     }
 
-    /** The same request with other parameters of its path. */
+    /** Returns a copy with different path parameters. */
     public ApiRequest at(Map<String, String> otherPath) {
         return new ApiRequest(method, target, otherPath, query, headers, body, rights);
     }
 
-    /** A parameter of the path, which the route makes sure is there. */
+    /** Returns a path parameter, whose presence the route guarantees. */
     public String pathParameter(String name) {
         return parameter(path, name);
     }
 
-    /** Read here by rights and resources alike. */
+    /** Shared by authorization and resources, so that both see the same value. */
     static String parameter(Map<String, String> path, String name) {
         String value = path.get(name);
         if (value == null) {
@@ -68,7 +68,7 @@ public record ApiRequest(
         return value;
     }
 
-    /** A number in the path; anything else there is {@code notFound}. */
+    /** Returns a numeric path parameter; any other value fails with {@code notFound}. */
     public int pathNumber(String name, ProblemCode notFound) {
         String text = pathParameter(name);
         try {
@@ -82,17 +82,17 @@ public record ApiRequest(
         return Optional.ofNullable(query.get(name));
     }
 
-    /** A number in the query, or what stands for it when it is missing. */
+    /** Returns a numeric query parameter, or the default if it is missing. */
     public long queryNumber(String name, long otherwise, long least, long most) {
         return new QueryParameters(query::get).number(name, otherwise, least, most);
     }
 
-    /** A switch in the query; there without a value means on. */
+    /** Returns a boolean query parameter. A parameter without a value is true. */
     public boolean querySwitch(String name) {
         return new QueryParameters(query::get).isOn(name);
     }
 
-    /** The media type of the body without its parameters, in lower case; empty when the client names none. */
+    /** Returns the body's media type in lowercase without parameters, or an empty string if the client sent none. */
     public String mediaType() {
         return MediaTypes.essence(headers.getOrDefault("content-type", ""));
     }
@@ -101,24 +101,24 @@ public record ApiRequest(
         return headers.getOrDefault(name, "");
     }
 
-    /** The same request under a name of its own, see {@link #EXCHANGE}. */
+    /** Returns a copy with a unique request ID; see {@link #EXCHANGE}. */
     public ApiRequest named(String exchange) {
         Map<String, String> more = new HashMap<>(headers);
         more.put(EXCHANGE, exchange);
         return new ApiRequest(method, target, path, query, more, body, rights);
     }
 
-    /** How the client wants to hear of problems. */
+    /** Returns the error format that the client expects. */
     public Dialect dialect() {
         return Dialect.valueOf(headers.getOrDefault("dialect", Dialect.PROBLEM.name()));
     }
 
-    /** The fields of the body, which must be one JSON object. */
+    /** Returns the fields of the body, which must be a single JSON object. */
     public JsonFields json() {
         return JsonFields.read(body);
     }
 
-    /** This request with one more query parameter, for another node. */
+    /** Returns a copy with an additional query parameter, for forwarding to another broker. */
     public ApiRequest withQuery(String name, String value) {
         Map<String, String> more = new HashMap<>(query);
         more.put(name, value);

@@ -6,19 +6,22 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The address under which the client reached a path: its own, or that of the gateway in front of the node, which tells with
- * {@code Forwarded} (RFC 7239) or {@code X-Forwarded-Host} and {@code X-Forwarded-Proto}, and {@code X-Forwarded-Path}. Stateless.
+ * Determines the URL at which the client reached a path: the broker's own, or that of a reverse proxy. A proxy reports
+ * it in {@code Forwarded} (RFC 7239) or {@code X-Forwarded-Host} and {@code X-Forwarded-Proto}, and in {@code
+ * X-Forwarded-Path}. Stateless.
  */
 public final class BaseUri {
     private static final Pattern HOST = Pattern.compile("host=\"?([^;,\"]+)", Pattern.CASE_INSENSITIVE);
     private static final Pattern SCHEME = Pattern.compile("proto=\"?([^;,\"]+)", Pattern.CASE_INSENSITIVE);
     private static final Pattern WITH_PORT = Pattern.compile(".*:[0-9]+");
-    /** A gateway that does not name its port has that of its scheme; clients of the Strimzi bridge are told it. */
+    /**
+     * The default port of each scheme, for proxies that report none. Strimzi bridge clients expect an explicit port.
+     */
     private static final Map<String, Integer> PORTS = Map.of("http", 80, "https", 443);
 
     private BaseUri() {}
 
-    /** Without a slash at the end. */
+    /** Returns the URL without a trailing slash. */
     public static String of(ApiRequest request) {
         String path = request.header("x-forwarded-path");
         if (path.isEmpty()) {
@@ -27,7 +30,7 @@ public final class BaseUri {
         return origin(request) + path.replaceAll("/+$", "");
     }
 
-    /** Scheme, host and port alone. */
+    /** Returns only the scheme, host and port. */
     public static String origin(ApiRequest request) {
         String forwarded = request.header("forwarded");
         Optional<String> host = forwarded.isEmpty()

@@ -8,14 +8,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The encoding that a request names for its body. Stateless. */
+/** Parses the charset that a request declares for its body. Stateless. */
 public final class BodyCharset {
     private static final Pattern PARAMETER =
             Pattern.compile(";\\s*charset\\s*=\\s*\"?([^;\"\\s]+)", Pattern.CASE_INSENSITIVE);
 
     private BodyCharset() {}
 
-    /** The charset of a {@code Content-Type}; empty where it names none. */
+    /** Returns the charset of a {@code Content-Type} header, or empty if it declares none. */
     public static Optional<Charset> of(@Nullable String contentType) {
         Matcher found = PARAMETER.matcher(contentType == null ? "" : contentType);
         if (!found.find()) {

@@ -7,7 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The JSON object that a request has as its body, as OpenAPI shows it. Immutable. */
+/** The OpenAPI schema of a JSON request body. Immutable. */
 public final class BodySchema {
     private final Map<String, JsonObject> properties;
     private final List<String> required;
@@ -19,7 +19,7 @@ public final class BodySchema {
         this.mediaTypes = mediaTypes;
     }
 
-    /** An object without fields, to which they are added. */
+    /** Returns an object schema with no fields yet. */
     public static BodySchema object() {
         return new BodySchema(Map.of(), List.of(), List.of(ApiReply.JSON));
     }
@@ -28,7 +28,7 @@ public final class BodySchema {
         return new JsonObject().put("type", "string");
     }
 
-    /** One of some words. */
+    /** A string enumeration. */
     public static JsonObject oneOf(String... words) {
         return text().put("enum", new JsonArray(List.of(words)));
     }
@@ -41,17 +41,17 @@ public final class BodySchema {
         return new JsonObject().put("type", "boolean");
     }
 
-    /** A switch, which may be in quotes: Confluent's proxy takes it as a string. */
+    /** A boolean that may be quoted, because Confluent's REST proxy takes it as a string. */
     public static JsonObject flagInQuotes() {
         return new JsonObject().put("type", new JsonArray().add("string").add("boolean"));
     }
 
-    /** Anything that JSON can say. */
+    /** Any JSON value. */
     public static JsonObject anything() {
         return new JsonObject();
     }
 
-    /** Names with texts, null to take one back. */
+    /** A map of names to strings, in which null removes an entry. */
     public static JsonObject settings() {
         return new JsonObject()
                 .put("type", "object")
@@ -69,26 +69,26 @@ public final class BodySchema {
         return listOf(element.toJson());
     }
 
-    /** This and a field that may be there. */
+    /** Returns a copy with an additional optional field. */
     public BodySchema with(String name, JsonObject schema) {
         Map<String, JsonObject> more = new LinkedHashMap<>(properties);
         more.put(name, schema);
         return new BodySchema(more, required, mediaTypes);
     }
 
-    /** This and a field that must be there. */
+    /** Returns a copy with an additional required field. */
     public BodySchema needs(String name, JsonObject schema) {
         List<String> more = new ArrayList<>(required);
         more.add(name);
         return new BodySchema(with(name, schema).properties, more, mediaTypes);
     }
 
-    /** This under other media types. */
+    /** Returns a copy with different media types. */
     public BodySchema as(String... types) {
         return new BodySchema(properties, required, List.of(types));
     }
 
-    /** Whether this is a body with records, whose media type says their format. */
+    /** Returns whether the body contains records, whose format is given by the media type. */
     boolean isOfRecords() {
         return mediaTypes.stream().allMatch(type -> type.startsWith(MediaTypes.KAFKA));
     }
@@ -97,7 +97,7 @@ public final class BodySchema {
         return mediaTypes;
     }
 
-    /** As JSON Schema; what is not named is refused. */
+    /** Returns the JSON Schema, which disallows unknown fields. */
     public JsonObject toJson() {
         JsonObject fields = new JsonObject();
         properties.forEach(fields::put);

@@ -5,37 +5,40 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a client wants to be told what went wrong. The two REST proxies for Kafka whose clients come here contradict each other on
- * the same paths, so the media types decide that a request accepts: each proxy's documentation has its clients name others.
+ * The error format that a client expects. The two supported Kafka REST proxy APIs conflict on the same paths, so the
+ * {@code Accept} header selects the format: each proxy's documentation tells clients to send different media types.
  */
 public enum Dialect {
-    /** A problem of RFC 9457 with a code of five digits: for whoever accepts any JSON, as browsers and curl do. */
+    /** RFC 9457 problem details with a five-digit code, for clients that accept any JSON, such as browsers and curl. */
     PROBLEM,
     /**
-     * Confluent's REST proxy v2: a code of five digits and a message. For clients that accept {@link MediaTypes#KAFKA_V2}, and for those
-     * on Java's own URL connection that do not choose, as Confluent's do.
+     * Confluent's REST proxy v2: a five-digit code and a message. For clients that accept {@link MediaTypes#KAFKA_V2},
+     * and for those that send the default {@code Accept} header of Java's URL connection, as Confluent's clients do.
      */
     CONFLUENT,
     /**
-     * The Strimzi Kafka Bridge: the HTTP status as the code, its own sentences, bodies held against their schema. For clients that
-     * accept nothing but records, or do not say what they accept, on the paths that the bridge has.
+     * The Strimzi Kafka Bridge: the HTTP status as the code, the bridge's messages, and schema validation of bodies.
+     * Used on the bridge's paths for clients that accept only records or send no {@code Accept} header.
      */
     STRIMZI,
-    /** Confluent's schema registry: a code of five digits and a message. For the paths that it has. */
+    /** Confluent's schema registry: a five-digit code and a message. Used on the registry's paths. */
     REGISTRY,
-    /** A REST catalog of Apache Iceberg: an object {@code error} with a type that clients act on. For the paths below {@value #CATALOG}. */
+    /**
+     * The Apache Iceberg REST catalog: an {@code error} object with a type that clients act on. Used on the paths under
+     * {@value #CATALOG}.
+     */
     ICEBERG,
-    /** A store that speaks S3: XML. For the files of tables, and what is said of their bucket. */
+    /** S3 XML errors. Used for table files and for requests about their bucket. */
     STORE;
 
     private static final String BUCKET = "/iceberg";
     private static final String CATALOG = BUCKET + "/v1/";
     private static final String FILES = BUCKET + "/files/";
 
-    /** What Java's URL connection accepts when nobody tells it. */
+    /** The default {@code Accept} header of Java's URL connection. */
     private static final String JAVA_DEFAULT = "text/html, image/gif, image/jpeg, ";
 
-    /** That of the clients who alone come to a path; empty where others do. */
+    /** Returns the format of a path that only one kind of client uses, or empty for any other path. */
     public static Optional<Dialect> ofPath(String path) {
         if (path.startsWith(CATALOG)) {
             return Optional.of(ICEBERG);
@@ -45,7 +48,7 @@ public enum Dialect {
                 : Optional.empty();
     }
 
-    /** What the header {@code Accept} says, on a path that the proxies have or have not. */
+    /** Selects the format from the {@code Accept} header and from whether the path belongs to the REST proxy APIs. */
     public static Dialect of(@Nullable String accept, boolean ofProxies) {
         if (accept == null || accept.isBlank()) {
             return ofProxies ? STRIMZI : PROBLEM;

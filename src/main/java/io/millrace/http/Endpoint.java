@@ -7,19 +7,22 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A method and a path that are answered, and what is needed for it. Immutable. */
+/** An HTTP method and path that the broker serves, with the required permissions. Immutable. */
 public sealed interface Endpoint permits Route, StreamRoute {
-    /** A parameter in a path as OpenAPI writes it. */
+    /** A path parameter in OpenAPI syntax. */
     Pattern PARAMETER = Pattern.compile("\\{([a-z_]+)}");
 
     HttpMethod method();
 
-    /** As OpenAPI writes it. */
+    /** Returns the path in OpenAPI syntax. */
     String path();
 
     Needs needs();
 
-    /** What any request needs, with {@code {topic}} for the name of a topic; fails where a need reads what the path has not. */
+    /**
+     * Returns the permissions that every request needs, with {@code {topic}} as a placeholder for the topic name. Fails
+     * if a requirement refers to a parameter that the path lacks.
+     */
     default List<Right> rights() {
         Map<String, String> parameters = new HashMap<>();
         Matcher matcher = PARAMETER.matcher(path());

@@ -1,10 +1,10 @@
 package io.millrace.http;
 
 /**
- * One reason for which a node is or is not ready, in words. Immutable.
+ * The result of one readiness check, with a human-readable explanation. Immutable.
  *
- * @param name of what was looked at, such as {@code log dirs}
- * @param told what may be told of the detail to everybody, also where people have to log in
+ * @param name the component that was checked, such as {@code log dirs}
+ * @param told the part of the detail that unauthenticated clients may see
  */
 public record HealthCheck(String name, boolean good, String detail, String told) {
     /** Present while the heap is filling up. */

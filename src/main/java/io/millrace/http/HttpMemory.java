@@ -8,8 +8,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
 /**
- * Bytes that HTTP holds in memory on this node, and their bound. Who waits for something holds none. Thread-safe because the count
- * is atomic.
+ * Tracks and limits the bytes that HTTP holds in memory on this broker. A waiting request holds none. Thread-safe
+ * because the count is atomic.
  */
 public final class HttpMemory {
     /** Requests and responses up to this size are not rejected because large ones hold the memory. */
@@ -42,17 +42,20 @@ public final class HttpMemory {
         return state;
     }
 
-    /** Takes bytes for a request of at most {@link #SMALL_BYTES}, which may exceed the limit by an eighth. */
+    /** Reserves bytes for a request of at most {@link #SMALL_BYTES}, which may exceed the limit by an eighth. */
     public boolean takeSmall(long bytes) {
         return take(bytes, maxBytes + maxBytes / HEADROOM_DIVISOR);
     }
 
-    /** Takes bytes for a response until {@link #giveBackOutput}. One of any size is allowed while little else is unread. */
+    /**
+     * Reserves bytes for a response until {@link #giveBackOutput}. A response of any size is allowed while little other
+     * output is unread.
+     */
     public boolean takeForResponse(long bytes) {
         return takeOutput(bytes, maxBytes / RESPONSES_DIVISOR);
     }
 
-    /** The same for the records of a stream. */
+    /** Reserves bytes for the records of a stream, like {@link #takeForResponse}. */
     public boolean takeForStream(long bytes) {
         return takeOutput(bytes, maxBytes / STREAMS_DIVISOR);
     }
@@ -88,7 +91,7 @@ public final class HttpMemory {
         giveBack(bytes);
     }
 
-    /** Takes bytes if there is room for them; whoever took them gives them back. */
+    /** Reserves bytes if they are available. The caller must release them. */
     public boolean take(long bytes) {
         return take(bytes, maxBytes);
     }
@@ -102,22 +105,23 @@ public final class HttpMemory {
     }
 
     /**
-     * Takes bytes for as long as some work needs them.
+     * Reserves bytes until the work completes.
      *
-     * @throws RequestRefused when there is no room
+     * @throws RequestRefused if not enough memory is available
      */
     public <T> Future<T> during(long bytes, Supplier<Future<T>> work) {
         if (bytes > 2 * SMALL_BYTES && !fitsOutput(outputBytes.get(), bytes, maxBytes / RESPONSES_DIVISOR)) {
-            throw new RequestRefused(unreadResponses()); // Before the work is done for a response that cannot be sent.
+            throw new RequestRefused(
+                    unreadResponses()); // Fail early instead of doing the work for a response that cannot be sent.
         }
         requireTaken(bytes);
         return Future.succeededFuture().compose(taken -> work.get()).onComplete(done -> giveBack(bytes));
     }
 
     /**
-     * Takes bytes.
+     * Reserves bytes.
      *
-     * @throws RequestRefused when there is no room
+     * @throws RequestRefused if not enough memory is available
      */
     public void requireTaken(long bytes) {
         if (!take(bytes)) {
@@ -127,7 +131,10 @@ public final class HttpMemory {
         }
     }
 
-    /** Counts bytes that are there already, room or not: who comes next is refused until they are given back. */
+    /**
+     * Accounts for bytes that are already allocated, even above the limit. Later reservations then fail until they are
+     * released.
+     */
     public void hold(long bytes) {
         usedBytes.addAndGet(bytes);
     }

@@ -2,7 +2,10 @@ package io.millrace.http;
 
 import io.vertx.core.json.JsonObject;
 
-/** Problems in the words of Iceberg's REST catalogs, by which clients tell what is not there from what went wrong. Stateless. */
+/**
+ * Maps problems to Iceberg REST catalog errors, which let clients distinguish a missing resource from a failure.
+ * Stateless.
+ */
 final class IcebergErrors {
     private IcebergErrors() {}
 

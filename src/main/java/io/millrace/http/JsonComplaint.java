@@ -4,19 +4,19 @@ import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.millrace.common.text.JsonWords;
 
-/** What is wrong with a text that is no JSON, and where, for whoever wrote it. Stateless. */
+/** Describes a JSON syntax error and its location for the client. Stateless. */
 public final class JsonComplaint {
     private JsonComplaint() {}
 
-    /** A clause without a full stop that ends with line and column. */
+    /** Returns a clause that ends with the line and column and has no final period. */
     public static String of(Throwable failure) {
         return of(failure, 1);
     }
 
     /**
-     * The same for a text that is a part of a longer one.
+     * Describes an error in a fragment of a longer text.
      *
-     * @param firstLine number of the line on which the text begins
+     * @param firstLine the number of the line on which the fragment starts
      */
     public static String of(Throwable failure, long firstLine) {
         Throwable cause = failure instanceof JsonProcessingException ? failure : failure.getCause();

@@ -16,8 +16,8 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * One JSON object of a request, field by field; whoever has read all it knows of calls {@link #end}, which refuses the rest.
- * Confined to the reading of its request.
+ * Reads one JSON object of a request field by field. After reading all known fields, the caller calls {@link #end},
+ * which rejects any others. Confined to the parsing of its request.
  */
 public final class JsonFields {
     private final JsonObject object;
@@ -29,7 +29,7 @@ public final class JsonFields {
         this.where = where;
     }
 
-    /** The object that a body consists of; an empty body is an object without fields. */
+    /** Parses a body. An empty body is treated as an empty object. */
     public static JsonFields read(Buffer body) {
         if (body.length() == 0) {
             return new JsonFields(new JsonObject(), "the request body");
@@ -47,7 +47,7 @@ public final class JsonFields {
         throw new RequestRefused(ProblemCode.BAD_JSON, "The request body must be a JSON object.");
     }
 
-    /** The whole object, to be read by somebody else. */
+    /** Returns the whole object, for parsing elsewhere. */
     public JsonObject whole() {
         return object;
     }
@@ -56,7 +56,7 @@ public final class JsonFields {
         return object.containsKey(name);
     }
 
-    /** Whether a field is there and not null. */
+    /** Returns whether a field is present and not null. */
     public boolean isGiven(String name) {
         return object.getValue(name) != null;
     }
@@ -73,7 +73,7 @@ public final class JsonFields {
         return text(name).orElseThrow(() -> missing(name));
     }
 
-    /** A whole number; numbers in quotes count, because clients of REST proxies send them. */
+    /** Returns an integer field. Quoted numbers are accepted because REST proxy clients send them. */
     public Optional<Long> number(String name, long least, long most) {
         Object value = take(name);
         if (value == null) {
@@ -102,7 +102,7 @@ public final class JsonFields {
         return number(name, least, most).orElseThrow(() -> missing(name));
     }
 
-    /** True or false; in quotes counts as well. */
+    /** Returns a boolean field, which may be quoted. */
     public Optional<Boolean> flag(String name) {
         Object value = take(name);
         if (value == null) {
@@ -117,7 +117,7 @@ public final class JsonFields {
         throw wrong(name, "true or false");
     }
 
-    /** The strings of an array; empty when the field is missing. */
+    /** Returns an array of strings, or an empty list if the field is missing. */
     public List<String> texts(String name) {
         List<String> texts = new ArrayList<>();
         for (Object element : array(name)) {
@@ -129,7 +129,7 @@ public final class JsonFields {
         return texts;
     }
 
-    /** The whole numbers of an array; empty when the field is missing. */
+    /** Returns an array of integers, or an empty list if the field is missing. */
     public List<Integer> numbers(String name) {
         List<Integer> numbers = new ArrayList<>();
         for (Object element : array(name)) {
@@ -141,7 +141,7 @@ public final class JsonFields {
         return numbers;
     }
 
-    /** The whole numbers of an array, of any size; empty when the field is missing. */
+    /** Returns an array of longs, or an empty list if the field is missing. */
     public List<Long> longs(String name) {
         List<Long> numbers = new ArrayList<>();
         for (Object element : array(name)) {
@@ -153,7 +153,7 @@ public final class JsonFields {
         return numbers;
     }
 
-    /** The objects of an array; empty when the field is missing. */
+    /** Returns an array of objects, or an empty list if the field is missing. */
     public List<JsonFields> objects(String name) {
         List<JsonFields> objects = new ArrayList<>();
         for (Object element : array(name)) {
@@ -165,7 +165,9 @@ public final class JsonFields {
         return objects;
     }
 
-    /** The fields of an object as text, null for null; empty when the field is missing. */
+    /**
+     * Returns an object's fields as strings, with an empty value for null. The map is empty if the field is missing.
+     */
     public Map<String, Optional<String>> settings(String name) {
         Object value = take(name);
         if (value == null) {
@@ -185,7 +187,7 @@ public final class JsonFields {
         return texts;
     }
 
-    /** Refuses fields that nobody has asked for. */
+    /** Rejects any fields that were not read. */
     public void end() {
         for (String name : object.fieldNames()) {
             if (!read.contains(name)) {
@@ -214,7 +216,7 @@ public final class JsonFields {
         return object.getValue(name);
     }
 
-    /** A name that is not known may be the missing one, misspelt: both are said. */
+    /** Also reports unknown fields, because one of them may be a misspelling of the missing one. */
     private RequestRefused missing(String name) {
         String others = object.fieldNames().stream()
                 .filter(other -> !read.contains(other))

@@ -3,15 +3,15 @@ package io.millrace.http;
 import java.util.Arrays;
 import java.util.Locale;
 
-/** Media types as headers write them. */
+/** Media type constants and header parsing. */
 public final class MediaTypes {
-    /** What the media types of the REST proxies for Kafka begin with. */
+    /** The prefix of the Kafka REST proxy media types. */
     public static final String KAFKA = "application/vnd.kafka.";
 
     /** Bodies without records: consumers, offsets, admin. */
     public static final String KAFKA_V2 = "application/vnd.kafka.v2+json";
 
-    /** Everything that a schema registry answers. */
+    /** The media type of all schema registry responses. */
     public static final String SCHEMA_REGISTRY = "application/vnd.schemaregistry.v1+json";
 
     public static final String CSV = "text/csv; charset=utf-8";
@@ -20,18 +20,18 @@ public final class MediaTypes {
 
     private MediaTypes() {}
 
-    /** Type and subtype without parameters, in lower case. */
+    /** Returns the type and subtype in lowercase, without parameters. */
     public static String essence(String header) {
         int end = header.indexOf(';');
         return (end < 0 ? header : header.substring(0, end)).strip().toLowerCase(Locale.ROOT);
     }
 
-    /** Whether a request asks for this very media type. */
+    /** Returns whether an {@code Accept} header lists exactly this media type. */
     public static boolean isNamed(String accept, String mediaType) {
         return Arrays.stream(accept.split(",", -1)).map(MediaTypes::essence).anyMatch(mediaType::equals);
     }
 
-    /** Whether a media type is JSON of some kind. A browser sends none of them to another site without asking it first. */
+    /** Returns whether a media type is a JSON type. Browsers never send one cross-origin without a CORS preflight. */
     public static boolean isJson(String essence) {
         return essence.equals(ApiReply.JSON) || essence.endsWith("+json") || essence.equals(NDJSON);
     }

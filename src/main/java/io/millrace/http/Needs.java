@@ -7,22 +7,26 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * The rights that a route needs as far as the address of a request tells, declared where the route is made. They are asked for before a
- * body is read, and again while a stream goes on; what a resource finds in bodies it asks for itself, of {@link Rights}. Stateless.
+ * The permissions that a route requires, derived from the request's path and query and declared with the route. They
+ * are checked before the body is read, and periodically while a stream is open. A resource checks anything named in the
+ * body itself, through {@link Rights}. Stateless.
  */
 @FunctionalInterface
 public interface Needs {
-    /** Of what everybody may have. */
+    /** For routes that require no permission. */
     Needs NOTHING = (path, query) -> List.of();
 
-    /** Of lists that leave out what may not be seen, and of requests whose bodies name what they are about: the resource asks. */
+    /**
+     * For routes whose resource does the authorization: filtered lists, and requests that name their target in the
+     * body.
+     */
     Needs ASKED_BY_RESOURCE = (path, query) -> List.of();
 
     /**
-     * The rights that one request needs.
+     * Returns the permissions that one request requires.
      *
-     * @param path parameters of the path, as the handler gets them
-     * @param query parameters of the query, as the handler gets them
+     * @param path the path parameters, as passed to the handler
+     * @param query the query parameters, as passed to the handler
      */
     List<Right> of(Map<String, String> path, Map<String, String> query);
 
@@ -31,22 +35,22 @@ public interface Needs {
         return (path, query) -> rights;
     }
 
-    /** On the {@code {topic}} of the path. */
+    /** Requires an operation on the {@code {topic}} in the path. */
     static Needs onTopic(Operation operation) {
         return on(operation, ResourceKind.TOPIC, "topic");
     }
 
-    /** To look at records of the {@code {topic}} of the path, whole or masked. */
+    /** Requires permission to view records of the {@code {topic}} in the path, in full or masked. */
     static Needs toLookAtTopic() {
         return (path, query) -> List.of(Right.toLookAt(ApiRequest.parameter(path, "topic")));
     }
 
-    /** On the {@code {group}} of the path. */
+    /** Requires an operation on the {@code {group}} in the path. */
     static Needs onGroup(Operation operation) {
         return on(operation, ResourceKind.GROUP, "group");
     }
 
-    /** On the transactional {@code {id}} of the path. */
+    /** Requires an operation on the transactional {@code {id}} in the path. */
     static Needs onTransaction(Operation operation) {
         return on(operation, ResourceKind.TRANSACTIONAL_ID, "id");
     }
@@ -55,7 +59,7 @@ public interface Needs {
         return (path, query) -> List.of(new Right(operation, kind, ApiRequest.parameter(path, parameter)));
     }
 
-    /** These, and others beside them. */
+    /** Combines these requirements with others. */
     default Needs and(Needs others) {
         return (path, query) -> Stream.concat(of(path, query).stream(), others.of(path, query).stream())
                 .toList();

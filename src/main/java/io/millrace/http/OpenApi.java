@@ -10,11 +10,11 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 
-/** The OpenAPI 3.1 document of a route table, made from the table itself, so that the two cannot differ. Stateless. */
+/** Generates the OpenAPI 3.1 document from the route table, so that the two cannot diverge. Stateless. */
 public final class OpenApi {
     private OpenApi() {}
 
-    /** The routes, and {@code /openapi.json} that describes them and itself. */
+    /** Builds the route table with an added {@code /openapi.json}, which describes all routes including itself. */
     public static RouteTable describing(RouteTable.Builder routes, String version) {
         JsonObject[] document = {new JsonObject()};
         ApiHandler handler = request -> Future.succeededFuture(ApiReply.json(behindGateway(document[0], request)));
@@ -28,7 +28,7 @@ public final class OpenApi {
         return table;
     }
 
-    /** With the path under which a gateway has this node, where it tells. */
+    /** Adds the path under which a reverse proxy exposes this broker, if the proxy reports one. */
     private static JsonObject behindGateway(JsonObject document, ApiRequest request) {
         String path = request.header("x-forwarded-path").isEmpty()
                 ? request.header("x-forwarded-prefix")
@@ -37,7 +37,7 @@ public final class OpenApi {
                 ? document
                 : document.copy()
                         .put("servers", new JsonArray().add(new JsonObject().put("url", path)))
-                        .put("basePath", path); // Where the Strimzi bridge has it.
+                        .put("basePath", path); // The path that the Strimzi bridge uses.
     }
 
     static JsonObject document(RouteTable table, String version) {
@@ -58,8 +58,8 @@ public final class OpenApi {
                 content(operation).put(stream.mediaType(), new JsonObject());
             }
         });
-        for (String path :
-                List.of("/healthy", "/ready", "/health/live", "/health/ready")) { // Answered before there are routes.
+        for (String path : List.of(
+                "/healthy", "/ready", "/health/live", "/health/ready")) { // Served even before the route table exists.
             add(paths, HttpMethod.GET, path, Set.of())
                     .put("operationId", path.substring(1).replace("/", "_"));
         }
@@ -81,7 +81,7 @@ public final class OpenApi {
         return operation;
     }
 
-    /** What an operation takes, by media type; a route and a stream may share one. */
+    /** Returns an operation's request bodies by media type. A route and a stream may share an operation. */
     private static JsonObject content(JsonObject operation) {
         JsonObject body = operation.getJsonObject("requestBody", new JsonObject().put("content", new JsonObject()));
         operation.put("requestBody", body);

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
 
-/** The part of a long list that a client asked for. Immutable. */
+/** The page of a list that a client requested. Immutable. */
 public record Page(int number, int size, String search) {
     private static final int DEFAULT_SIZE = 100;
     private static final int MAX_SIZE = 10_000;
@@ -18,7 +18,7 @@ public record Page(int number, int size, String search) {
                 request.queryParameter("search").orElse("").toLowerCase(Locale.ROOT));
     }
 
-    /** Whether a name has what was searched for in it. */
+    /** Returns whether a name contains the search text. */
     public boolean finds(String name) {
         return search.isEmpty() || name.toLowerCase(Locale.ROOT).contains(search);
     }
@@ -33,17 +33,17 @@ public record Page(int number, int size, String search) {
         return all.stream().skip((long) (number - 1) * size).limit(size).toList();
     }
 
-    /** The reply with the elements of this page, and how many there are in all. */
+    /** Returns a response with the elements of this page and the total count. */
     public <T> ApiReply reply(String field, List<T> all, Function<T, JsonObject> toJson) {
         return ApiReply.json(json(field, all, toJson));
     }
 
-    /** The same about a list that some nodes have not added to. */
+    /** Returns the response for a partial list, to which some brokers did not contribute. */
     public <T> ApiReply reply(String field, List<T> all, Function<T, JsonObject> toJson, List<Integer> unanswered) {
         return ApiReply.json(json(field, all, toJson).put("unanswered", unanswered));
     }
 
-    /** The same for a reply that has more to say. */
+    /** Returns the page as JSON, for responses with additional fields. */
     public <T> JsonObject json(String field, List<T> all, Function<T, JsonObject> toJson) {
         JsonArray elements = new JsonArray();
         of(all).forEach(element -> elements.add(toJson.apply(element)));

@@ -5,7 +5,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.concurrent.TimeUnit;
 
-/** The time that one poll has. Confined to the poll. */
+/** The deadline of one poll. Confined to the poll. */
 public final class PollClock {
     private static final long TURN_MS = 500;
     private static final long PAUSE_MS = 50;
@@ -20,7 +20,7 @@ public final class PollClock {
         this.deadlineNanos = clock.nowNanos() + timeoutMs * 1_000_000;
     }
 
-    /** Nobody waits for this poll any more. */
+    /** Ends the poll early because its client is no longer waiting. */
     public void end() {
         deadlineNanos = Math.min(deadlineNanos, clock.nowNanos());
     }
@@ -29,12 +29,12 @@ public final class PollClock {
         return (deadlineNanos - clock.nowNanos()) / 1_000_000;
     }
 
-    /** How long one fetch may wait, so that lost partitions are noticed. */
+    /** Returns the maximum wait of one fetch, which is bounded so that revoked partitions are noticed. */
     public long turnMs() {
         return Math.max(0, Math.min(leftMs(), TURN_MS));
     }
 
-    /** A moment without work; refused when the node stops meanwhile, which ends all timers. */
+    /** Waits briefly. Fails if the broker shuts down in the meantime, which cancels all timers. */
     public Future<Void> pause() {
         return vertx.timer(Math.max(1, Math.min(leftMs(), PAUSE_MS)), TimeUnit.MILLISECONDS)
                 .<Void>mapEmpty()

@@ -7,16 +7,16 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * The polls of one consumer: one after the other, each taken back when its answer did not reach the client. Owned by the context of its
- * consumer.
+ * Serializes the polls of one consumer, and rolls back a poll whose response did not reach the client. Owned by the
+ * consumer's context.
  */
 public final class Polls {
     private final String consumer;
     private Poll latest;
-    /** Its client may ask again before anybody notices that the connection of this one has ended. */
+    /** The previous poll. The client may poll again before the broker notices that its connection has closed. */
     private Poll former;
 
-    /** One poll, and what gives back what it handed over. */
+    /** One poll and its rollback action. */
     private static final class Poll {
         final String exchange;
         final Runnable end;
@@ -41,9 +41,9 @@ public final class Polls {
     }
 
     /**
-     * No polls yet.
+     * Creates an instance with no polls.
      *
-     * @param consumer its name, for complaints
+     * @param consumer the consumer's name, for error messages
      */
     public Polls(String consumer) {
         this.consumer = consumer;
@@ -54,16 +54,16 @@ public final class Polls {
 
     private static void nothing() {}
 
-    /** Whether a poll is under way. */
+    /** Returns whether a poll is in progress. */
     public boolean isPolling() {
         return !latest.isOver();
     }
 
     /**
-     * Polls, unless another request does; one whose client is gone is waited for.
+     * Runs a poll unless another is in progress. If that poll's client has disconnected, waits for it to finish.
      *
-     * @param exchange name of the request, see {@link ApiRequest#EXCHANGE}; empty where nobody tells of answers that are lost
-     * @param undo makes of what was found what gives it back, which is kept until the next poll but one
+     * @param exchange the request ID (see {@link ApiRequest#EXCHANGE}), or empty if delivery failures are not reported
+     * @param undo creates the rollback action for a result; it is retained until the second poll after this one
      */
     public <T> Future<T> poll(String exchange, PollClock clock, Supplier<Future<T>> read, Function<T, Runnable> undo) {
         if (isPolling() && !latest.undelivered) {
@@ -84,7 +84,7 @@ public final class Polls {
         });
     }
 
-    /** The answer to a request did not reach its client: what it waits for ends, and what it got is given back. */
+    /** Cancels and rolls back a poll whose response did not reach the client. */
     public void undelivered(String exchange) {
         for (Poll poll : List.of(latest, former)) {
             if (!exchange.isEmpty() && poll.exchange.equals(exchange)) {

@@ -5,11 +5,12 @@ import io.vertx.core.json.JsonObject;
 import java.util.List;
 
 /**
- * Why a request was not done, as {@code application/problem+json} (RFC 9457) or as REST proxies for Kafka have it. Immutable.
+ * An HTTP error, rendered as {@code application/problem+json} (RFC 9457) or in the format of a Kafka REST proxy.
+ * Immutable.
  *
- * @param detail what happened, where, and what to do, for a person
- * @param inStrimzi what the Strimzi bridge says here, where its tests and clients may look for it: one message, or all that its
- *     validation complains of; empty where the code says it
+ * @param detail a human-readable message that says what happened, where, and what to do
+ * @param inStrimzi the Strimzi bridge's wording, which its tests and clients may match on: one message, or all
+ *     validation errors; empty if the code determines it
  */
 public record Problem(ProblemCode code, String detail, List<String> inStrimzi) {
     public static final String MEDIA_TYPE = "application/problem+json";
@@ -22,9 +23,7 @@ public record Problem(ProblemCode code, String detail, List<String> inStrimzi) {
         this(code, detail, List.of());
     }
 
-    /**
-     * The JSON of the problem. {@code error_code} and {@code message} are what clients of REST proxies for Kafka look at.
-     */
+    /** Returns the problem as JSON. Kafka REST proxy clients read {@code error_code} and {@code message}. */
     public JsonObject toJson() {
         return new JsonObject()
                 .put("type", "about:blank")
@@ -35,12 +34,12 @@ public record Problem(ProblemCode code, String detail, List<String> inStrimzi) {
                 .put("message", detail);
     }
 
-    /** This problem as the whole answer to a request. */
+    /** Returns this problem as a response. */
     public ApiReply toReply() {
         return toReply(Dialect.PROBLEM);
     }
 
-    /** This problem as the whole answer to a request of a client that wants it so. */
+    /** Returns this problem as a response in the given error format. */
     public ApiReply toReply(Dialect dialect) {
         String body = switch (dialect) {
             case PROBLEM -> toJson().encode();
@@ -64,7 +63,7 @@ public record Problem(ProblemCode code, String detail, List<String> inStrimzi) {
         return ApiReply.of(ProxyErrors.status(this, dialect), mediaType, Buffer.buffer(body));
     }
 
-    /** The code that clients of a dialect know for this problem. */
+    /** Returns this problem's error code in the given format. */
     public int codeIn(Dialect dialect) {
         return ProxyErrors.code(this, dialect);
     }

@@ -4,9 +4,10 @@ import java.util.EnumSet;
 import java.util.stream.Stream;
 
 /**
- * Every way an HTTP request can go wrong: an HTTP status and a code that tells more. The codes that Confluent's REST proxy
- * has keep its meaning; the first three digits are the status. Those from {@link #SUBJECT_NOT_FOUND} on are of the schema registry, with
- * the codes that its clients know: some of them mean something else elsewhere.
+ * The errors of the HTTP API, each with an HTTP status and a more specific code. The first three digits of a code are
+ * the status, and codes that Confluent's REST proxy defines keep their meaning. The constants from {@link
+ * #SUBJECT_NOT_FOUND} on belong to the schema registry and use the codes its clients expect, some of which have a
+ * different meaning elsewhere.
  */
 public enum ProblemCode {
     BAD_REQUEST(40000, "Bad request"),
@@ -103,7 +104,7 @@ public enum ProblemCode {
         this.title = title;
     }
 
-    /** What a code in an answer of the schema registry means. */
+    /** Returns the constant for an error code in a schema registry response. */
     public static ProblemCode ofRegistry(int code) {
         return Stream.concat(EnumSet.range(SUBJECT_NOT_FOUND, NO_REGISTRY_LEADER).stream(), Stream.of(values()))
                 .filter(each -> each.code == code)
@@ -111,7 +112,7 @@ public enum ProblemCode {
                 .orElse(INTERNAL);
     }
 
-    /** Five digits, as in {@code 40401}. */
+    /** Returns the five-digit code, such as {@code 40401}. */
     public int code() {
         return code;
     }
@@ -121,7 +122,7 @@ public enum ProblemCode {
         return code / 100;
     }
 
-    /** The kind of problem for a person; the same for every problem of this code. */
+    /** Returns the human-readable title, which is the same for all problems with this code. */
     public String title() {
         return title;
     }

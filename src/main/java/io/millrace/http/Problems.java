@@ -4,7 +4,7 @@ import io.millrace.common.Outcome;
 import io.millrace.common.Refusal;
 import java.util.Optional;
 
-/** Refusals of the services as problems of HTTP; the only place where one becomes the other. */
+/** Maps service errors to HTTP problems. This is the only place that does so. */
 public final class Problems {
     private Problems() {}
 
@@ -12,14 +12,14 @@ public final class Problems {
         return new Problem(code(refusal.reason()), refusal.message());
     }
 
-    /** Throws a refusal where there is one, to be answered by whoever called the resource. */
+    /** Throws the error, if present. The resource's caller turns it into a response. */
     public static void requireNone(Optional<Refusal> refusal) {
         if (refusal.isPresent()) {
             throw new RequestRefused(of(refusal.get()));
         }
     }
 
-    /** The value of an outcome; a refusal is thrown, to be answered by whoever called the resource. */
+    /** Returns an outcome's value or throws its error, which the resource's caller turns into a response. */
     public static <T> T valueOf(Outcome<T> outcome) {
         if (outcome instanceof Outcome.Done<T> done) {
             return done.value();

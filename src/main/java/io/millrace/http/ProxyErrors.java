@@ -7,14 +7,14 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Problems in the words of the two REST proxies for Kafka, which their clients look for. Stateless.
+ * Maps problems to the errors that clients of the two Kafka REST proxies expect. Stateless.
  *
- * <p>What neither proxy has a code of its own for has the HTTP status as its code in both.
+ * <p>If neither proxy defines a code for a problem, both formats use the HTTP status as the code.
  */
 final class ProxyErrors {
     private static final String INVALID = "Validation error on: Schema validation error";
 
-    /** What messages of Confluent's proxy begin with, for each problem that it has a code of five digits for. */
+    /** The message prefix of Confluent's REST proxy for each problem that has a five-digit code there. */
     private static final Map<ProblemCode, String> CONFLUENT = Map.of(
             ProblemCode.TOPIC_NOT_FOUND, "Topic not found. ",
             ProblemCode.PARTITION_NOT_FOUND, "Partition not found. ",
@@ -30,7 +30,7 @@ final class ProxyErrors {
             ProblemCode.BAD_CONSUMER_CONFIG, "Invalid consumer configuration: ",
             ProblemCode.BROKER_ERROR, "Kafka error: ");
 
-    /** Others that it has codes for, with messages of many kinds. */
+    /** Other problems that it has codes for, but no fixed message prefix. */
     private static final Set<ProblemCode> ALSO_CONFLUENT = Set.of(ProblemCode.RETRIABLE);
 
     private static final Map<ProblemCode, String> STRIMZI = Map.of(
@@ -49,7 +49,7 @@ final class ProxyErrors {
 
     private ProxyErrors() {}
 
-    /** The status of the answer. */
+    /** Returns the HTTP status of the response. */
     static int status(Problem problem, Dialect dialect) {
         if (dialect != Dialect.STRIMZI) {
             return problem.code().status();
@@ -61,7 +61,7 @@ final class ProxyErrors {
         };
     }
 
-    /** The code that stands in the body. */
+    /** Returns the error code for the response body. */
     static int code(Problem problem, Dialect dialect) {
         ProblemCode code = problem.code();
         boolean known = switch (dialect) {
@@ -78,7 +78,7 @@ final class ProxyErrors {
                 .put("message", CONFLUENT.getOrDefault(problem.code(), "") + problem.detail());
     }
 
-    /** With {@code detail}, which tells more than the bridge does. */
+    /** Adds {@code detail}, which is more specific than the bridge's message. */
     static JsonObject strimzi(Problem problem) {
         int status = status(problem, Dialect.STRIMZI);
         List<String> said = problem.inStrimzi();

@@ -3,26 +3,29 @@ package io.millrace.http;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Parameters of a query, decoded, as the types that resources want; what does not fit is refused by name. Immutable. */
+/**
+ * Typed access to decoded query parameters. An invalid value is rejected with an error that names the parameter.
+ * Immutable.
+ */
 public final class QueryParameters {
     private final Function<String, @Nullable String> lookup;
 
     /**
-     * Parameters that are kept elsewhere.
+     * Creates a view of parameters that are stored elsewhere.
      *
-     * @param lookup the text of a parameter by its name, null when it is missing
+     * @param lookup returns a parameter's value by name, or null if it is missing
      */
     public QueryParameters(Function<String, @Nullable String> lookup) {
         this.lookup = lookup;
     }
 
-    /** A number, or what stands for it when it is missing. */
+    /** Returns a numeric parameter, or the default if it is missing. */
     public long number(String name, long otherwise, long least, long most) {
         String text = lookup.apply(name);
         return text == null ? otherwise : number(name, text, least, most);
     }
 
-    /** The number that {@code text}, given as {@code name}, must be. */
+    /** Parses {@code text}, the value of parameter {@code name}, as a number. */
     public static long number(String name, String text, long least, long most) {
         try {
             long number = Long.parseLong(text);
@@ -30,14 +33,14 @@ public final class QueryParameters {
                 return number;
             }
         } catch (NumberFormatException notANumber) {
-            // Said below, with the bounds.
+            // Reported below, with the valid range.
         }
         throw new RequestRefused(
                 ProblemCode.BAD_PARAMETER,
                 name + "=" + text + " must be a number between " + least + " and " + most + ".");
     }
 
-    /** A switch; there without a value means on. */
+    /** Returns a boolean parameter. A parameter without a value is true. */
     public boolean isOn(String name) {
         String text = lookup.apply(name);
         if (text == null || text.equals("false")) {

@@ -3,8 +3,9 @@ package io.millrace.http;
 import java.util.List;
 
 /**
- * Thrown while a request is being read and found wanting; whoever called the resource answers with the problem. The one
- * exception of this package that stands for an expected outcome: reading is deep in calls that return values of their own.
+ * Thrown to reject a request while it is being parsed or validated. The resource's caller responds with the problem.
+ * This is the only exception in this package that represents an expected outcome, because validation happens deep
+ * inside calls that return other values.
  */
 public final class RequestRefused extends RuntimeException {
     private static final long serialVersionUID = 1L;
@@ -12,7 +13,7 @@ public final class RequestRefused extends RuntimeException {
     private final transient Problem problem;
 
     public RequestRefused(Problem problem) {
-        super(problem.detail(), null, false, false); // Nobody looks at the stack of an expected outcome.
+        super(problem.detail(), null, false, false); // An expected outcome needs no stack trace.
         this.problem = problem;
     }
 
@@ -20,7 +21,7 @@ public final class RequestRefused extends RuntimeException {
         this(new Problem(code, detail));
     }
 
-    /** A problem that the Strimzi bridge has a sentence for. */
+    /** Creates a rejection for which the Strimzi bridge has its own message. */
     public RequestRefused(ProblemCode code, String detail, String inStrimzi) {
         this(new Problem(code, detail, List.of(inStrimzi)));
     }

@@ -8,9 +8,9 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * An operation on a resource, which a request needs. Immutable.
+ * A permission that a request requires: an operation on a resource. Immutable.
  *
- * @param masked whether it is enough to have it on the topic without the fields that it hides
+ * @param masked whether masked access to the topic, without its hidden fields, is sufficient
  */
 public record Right(Operation operation, ResourceKind kind, String name, boolean masked) {
     public Right(Operation operation, ResourceKind kind, String name) {
@@ -25,7 +25,10 @@ public record Right(Operation operation, ResourceKind kind, String name, boolean
         return new Right(operation, ResourceKind.TOPIC, name);
     }
 
-    /** To look at records, whole or without some of their fields: who asks for it hides them, as {@code http.masking} says. */
+    /**
+     * The permission to view records, in full or masked. Code that requests it must apply the mask; see {@code
+     * http.masking}.
+     */
     public static Right toLookAt(String topic) {
         return new Right(Operation.READ, ResourceKind.TOPIC, topic, true);
     }
@@ -38,7 +41,10 @@ public record Right(Operation operation, ResourceKind kind, String name, boolean
         return access.allows(operation, kind, masked ? ResourcePattern.masked(name) : name);
     }
 
-    /** What somebody hears who has not got this right: that there is no such thing, where it may not even be seen. */
+    /**
+     * Returns the error for a caller who lacks this permission. It is "not found" if the caller may not even see the
+     * resource.
+     */
     public Optional<Problem> complaint(Access access, String principal) {
         if (isIn(access)) {
             return Optional.empty();
@@ -56,7 +62,7 @@ public record Right(Operation operation, ResourceKind kind, String name, boolean
                         + command(principal)));
     }
 
-    /** What is to be typed behind {@code millrace acl grant}. */
+    /** Returns the arguments of the {@code millrace acl grant} command that grants this permission. */
     private String command(String principal) {
         String subject = principal.replaceFirst("^User:", "") + " " + typed(operation) + " " + typed(kind);
         return kind == ResourceKind.CLUSTER ? subject : subject + " " + name;

@@ -12,12 +12,12 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Who sends a request, and what that caller may see and do by the rules of the moment. Whatever touches a topic, a group or another thing
- * for the request asks here, with the name that it touches. Remembers what was asked for, so that an answer that goes on can end with the
- * right to it. Thread-safe.
+ * The caller of a request and its permissions under the current ACLs. Any code that accesses a topic, group or other
+ * resource for the request authorizes it here, by the name that it accesses. Granted permissions are recorded, so that
+ * a stream can be closed when one is revoked. Thread-safe.
  */
 public final class Rights {
-    /** Of what nodes ask by themselves. */
+    /** The permissions of internal requests, issued by brokers themselves. */
     public static final Rights OF_NODE = new Rights(Access.EVERYTHING, new Caller("", ""));
 
     private final Access access;
@@ -33,12 +33,12 @@ public final class Rights {
         return new Rights(control.ofMoment(caller), caller);
     }
 
-    /** Without a name for nodes. */
+    /** Returns the caller, whose name is empty for internal requests. */
     public Caller caller() {
         return caller;
     }
 
-    /** For images, which leave out what may not be seen. */
+    /** Returns the access used to filter metadata images. */
     public Access access() {
         return access;
     }
@@ -47,7 +47,7 @@ public final class Rights {
         return right.isIn(access);
     }
 
-    /** Whether the caller may know of a thing. */
+    /** Returns whether a resource is visible to the caller. */
     public boolean see(ResourceKind kind, String name) {
         return access.allows(Operation.DESCRIBE, kind, name);
     }
@@ -56,10 +56,10 @@ public final class Rights {
         return see(ResourceKind.TOPIC, name);
     }
 
-    /** Refuses the request of a caller who has not got this right. */
+    /** Rejects the request unless the caller has this permission. */
     public void require(Right right) {
         refuseWithout(right);
-        if (this != OF_NODE) { // Which all share.
+        if (this != OF_NODE) { // That instance is shared by all internal requests.
             granted.add(right);
         }
     }
@@ -68,14 +68,17 @@ public final class Rights {
         return have(Right.onTopic(Operation.READ, topic));
     }
 
-    /** Refuses one who may read none of these topics, which a principal has named in an earlier request. */
+    /** Rejects a caller who may read none of these topics, which a principal named in an earlier request. */
     public void requireAnyToRead(Collection<String> topics, String namedBy) {
         if (topics.stream().noneMatch(this::mayRead)) {
             requireAllToRead(topics, namedBy);
         }
     }
 
-    /** Refuses one who may not read all of these topics. Others than who named them do not hear the names of what they may not see. */
+    /**
+     * Rejects a caller who may not read all of these topics. The names of hidden topics are revealed only to the
+     * principal who named them.
+     */
     public void requireAllToRead(Collection<String> topics, String namedBy) {
         for (String topic : topics) {
             if (!mayRead(topic) && !seeTopic(topic) && !caller.principal().equals(namedBy)) {
@@ -88,15 +91,16 @@ public final class Rights {
         }
     }
 
-    /** What was asked for, and allowed. */
+    /** Returns the permissions that were checked and granted. */
     public List<Right> granted() {
         return List.copyOf(granted);
     }
 
-    /** Refuses to create a topic to who may create neither this one nor every one. */
+    /** Rejects the request unless the caller may create this topic or any topic. */
     public void requireCreation(String topic) {
         if (!access.allowsOnCluster(Operation.CREATE)) {
-            refuseWithout(Right.onTopic(Operation.CREATE, topic)); // And once it is there, nobody needs this any more.
+            refuseWithout(Right.onTopic(
+                    Operation.CREATE, topic)); // The permission is no longer needed once the topic exists.
         }
     }
 
@@ -106,7 +110,7 @@ public final class Rights {
         });
     }
 
-    /** What was asked for, and is not allowed any more. */
+    /** Returns the error for a previously granted permission that has been revoked, if any. */
     public Optional<Problem> lost() {
         return granted.stream()
                 .flatMap(right -> right.complaint(access, caller.principal()).stream())

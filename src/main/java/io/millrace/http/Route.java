@@ -6,18 +6,18 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A method and a path that are answered with one whole reply. Immutable.
+ * An HTTP method and path that are served with a single, complete response. Immutable.
  *
- * @param path as OpenAPI writes it: {@code /topics/{topic}}
- * @param needs rights that its address tells of
- * @param query names of the parameters it knows; others are refused
- * @param body what the body is; empty where there is none
- * @param operation the name that this has in the Strimzi bridge, and so in clients that are generated from its description; empty for
- *     what that bridge has not
- * @param asks whether it changes nothing although its method says so, or refuses changes itself on a read-only node
- * @param own how clients of this route always want to hear of problems; empty where their requests say so
- * @param undelivered told of each request whose answer did not reach its client, with the same {@link ApiRequest#EXCHANGE}; for routes that
- *     hand something over that would be lost
+ * @param path the path in OpenAPI syntax: {@code /topics/{topic}}
+ * @param needs the permissions required by the path and query
+ * @param query the names of the supported query parameters; others are rejected
+ * @param body the schema of the request body, or empty if there is none
+ * @param operation the operation ID in the Strimzi bridge, and therefore in clients generated from its OpenAPI
+ *     document; empty if the bridge has no such operation
+ * @param asks whether the route is read-only despite its method, or rejects changes itself on a read-only broker
+ * @param own the route's fixed error format, or empty if each request selects it
+ * @param undelivered notified, with the same {@link ApiRequest#EXCHANGE}, of each request whose response did not reach
+ *     the client; for routes whose result would otherwise be lost
  */
 public record Route(
         HttpMethod method,
@@ -55,12 +55,12 @@ public record Route(
         return new Route(method, path, needs, query, body, operation, asks, own, Optional.of(told), handler);
     }
 
-    /** How a client wants to hear of problems that accepts such media types. */
+    /** Returns the error format for a client with the given {@code Accept} header. */
     public Dialect dialect(@Nullable String accept) {
         return own.orElseGet(() -> Dialect.of(accept, !operation.isEmpty()));
     }
 
-    /** Whether this is part of the schema registry, whose clients may send parameters that nobody has told it of. */
+    /** Returns whether this is a schema registry route, whose clients may send unknown parameters. */
     public boolean isOfRegistry() {
         return own.equals(Optional.of(Dialect.REGISTRY));
     }
@@ -70,17 +70,17 @@ public record Route(
         return isOfRegistry() || own.equals(Optional.of(Dialect.ICEBERG));
     }
 
-    /** Whether this is a route of the registry once more, for clients that are sent into a context by their base address. */
+    /** Returns whether this is the duplicate of a registry route for clients whose base URL selects a context. */
     boolean isAgain() {
         return isOfRegistry() && path.startsWith("/contexts/{context}/");
     }
 
-    /** Whether requests change something, so that a page of another site must not be able to make a browser send them. */
+    /** Returns whether requests modify state and therefore need CSRF protection. */
     public boolean changes() {
         return !method.equals(HttpMethod.GET) && !method.equals(HttpMethod.HEAD);
     }
 
-    /** Whether requests move a consumer forward although they are a GET, which any page can make a browser send. */
+    /** Returns whether requests advance a consumer even though they use GET, which any page can make a browser send. */
     public boolean moves() {
         return operation.equals("poll");
     }

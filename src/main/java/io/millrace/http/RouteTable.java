@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Everything that is answered over HTTP; what is not in it does not exist. Immutable. */
+/** The complete set of HTTP routes. Immutable. */
 public final class RouteTable {
     private final List<Route> routes;
     private final List<StreamRoute> streams;
@@ -31,8 +31,8 @@ public final class RouteTable {
     }
 
     /**
-     * Collects routes, each with the rights that it {@link Needs}; the first one that fits a request answers it. Confined to the start
-     * of the node.
+     * Collects routes, each with the permissions that it {@link Needs}. The first matching route handles a request.
+     * Confined to broker startup.
      */
     public static final class Builder {
         private final List<Route> routes = new ArrayList<>();
@@ -81,7 +81,7 @@ public final class RouteTable {
             return this;
         }
 
-        /** Refuses at the start what would fail with the first request. */
+        /** Fails at startup for a route that would fail on its first request. */
         private static void requireFit(Endpoint endpoint) {
             try {
                 endpoint.rights();
@@ -93,49 +93,49 @@ public final class RouteTable {
             }
         }
 
-        /** Says what the body of the route is that was added last. */
+        /** Sets the body schema of the last added route. */
         public Builder takes(BodySchema body) {
             routes.add(routes.remove(routes.size() - 1).withBody(body));
             return this;
         }
 
-        /** Says which operation of the Strimzi bridge the route is that was added last. */
+        /** Sets the Strimzi bridge operation ID of the last added route. */
         public Builder as(String operation) {
             routes.add(routes.remove(routes.size() - 1).withOperation(operation));
             return this;
         }
 
-        /** Says who is told when an answer of the route that was added last did not reach its client. */
+        /** Sets the handler that is notified when a response of the last added route does not reach the client. */
         public Builder undelivered(ApiHandler told) {
             routes.add(routes.remove(routes.size() - 1).withUndelivered(told));
             return this;
         }
 
-        /** Says that the route that was added last changes nothing, although it is a POST. */
+        /** Marks the last added route as read-only even though it is a POST. */
         public Builder asking() {
             routes.add(routes.remove(routes.size() - 1).asking());
             return this;
         }
 
-        /** Says that the route that was added last is for clients of a schema registry. */
+        /** Marks the last added route as a schema registry route. */
         public Builder inRegistry() {
             routes.add(routes.remove(routes.size() - 1).withDialect(Dialect.REGISTRY));
             return this;
         }
 
-        /** Says that the route that was added last is for clients of an Iceberg catalog. */
+        /** Marks the last added route as an Iceberg catalog route. */
         public Builder inCatalog() {
             routes.add(routes.remove(routes.size() - 1).withDialect(Dialect.ICEBERG));
             return this;
         }
 
-        /** Adds a stream for requests with any body or none. */
+        /** Adds a streaming route that accepts any body or none. */
         public Builder stream(
                 HttpMethod method, String path, Needs needs, Handler<RoutingContext> handler, String... query) {
             return streamOf("", method, path, needs, handler, query);
         }
 
-        /** Adds a stream for requests whose body is of one media type. */
+        /** Adds a streaming route for request bodies of one media type. */
         public Builder streamOf(
                 String mediaType,
                 HttpMethod method,
@@ -149,7 +149,7 @@ public final class RouteTable {
             return this;
         }
 
-        /** Adds a page or a file for people, which everybody may have, and whose query is the page's own business. */
+        /** Adds a browser page or static file, which requires no permission and accepts any query. */
         public Builder page(HttpMethod method, String path, Handler<RoutingContext> handler) {
             streams.add(new StreamRoute(method, path, Needs.NOTHING, "", StreamRoute.ANY_QUERY, handler));
             return this;

@@ -4,11 +4,11 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 
 /**
- * One event of a stream of Server-Sent Events. Immutable by convention: nobody writes to the data.
+ * One Server-Sent Event. Immutable by convention: the data is never modified.
  *
- * @param id empty where the client is to keep the last one
+ * @param id empty if the client should keep the previous ID
  * @param name empty for a plain message
- * @param data text in UTF-8; it may have line breaks, which an event would end at if it held them as they are
+ * @param data UTF-8 text; may contain line breaks, which would end the event if written verbatim
  */
 public record ServerSentEvent(String id, String name, Buffer data) {
 
@@ -23,7 +23,7 @@ public record ServerSentEvent(String id, String name, Buffer data) {
         return event;
     }
 
-    /** Writes the event behind others. */
+    /** Appends the event to a buffer. */
     public void appendTo(Buffer events) {
         if (!id.isEmpty()) {
             events.appendString("id: ").appendString(id).appendString("\n");

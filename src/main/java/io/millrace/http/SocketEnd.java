@@ -6,14 +6,14 @@ import io.vertx.core.http.ServerWebSocket;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 
-/** How a WebSocket ends, whoever decides it. Owned by the event loop of its connection. */
+/** Handles the closing of a WebSocket by either side. Owned by the connection's event loop. */
 public final class SocketEnd {
-    /** The code for a client that may not have this any more (RFC 6455). */
+    /** The close code for a client that is no longer authorized (RFC 6455). */
     public static final short FORBIDDEN = 1008;
-    /** The code for a failure of ours. */
+    /** The close code for an internal error. */
     public static final short BROKEN = 1011;
 
-    /** What a closing frame has room for behind its code. */
+    /** The space that a close frame has after its status code. */
     private static final int MAX_REASON_BYTES = 123;
 
     private final ServerWebSocket socket;
@@ -24,7 +24,7 @@ public final class SocketEnd {
         this.socket = socket;
     }
 
-    /** Has {@code ended} run once or more when nothing may be sent any more. */
+    /** Runs {@code ended} at least once when no more data may be sent. */
     public void onEnd(Runnable ended) {
         this.ended = ended;
         socket.endHandler(ignored -> ended.run());
@@ -36,7 +36,10 @@ public final class SocketEnd {
         return closing || socket.isClosed();
     }
 
-    /** Closes the socket with a reason, as far as it fits. The client has some seconds to answer, and gets nothing more meanwhile. */
+    /**
+     * Closes the socket with a reason, truncated to fit. The client has a few seconds to respond, and nothing more is
+     * sent to it.
+     */
     public void close(short code, String reason) {
         if (!isClosed()) {
             closing = true;
@@ -45,7 +48,7 @@ public final class SocketEnd {
         }
     }
 
-    /** The beginning of a text, without half a character at its end. */
+    /** Truncates the text at a character boundary. */
     static String cut(String reason) {
         CharBuffer rest = CharBuffer.wrap(reason);
         UTF_8.newEncoder().encode(rest, ByteBuffer.allocate(MAX_REASON_BYTES), true);

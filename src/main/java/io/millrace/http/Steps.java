@@ -5,20 +5,20 @@ import io.vertx.core.Promise;
 import java.util.function.Supplier;
 
 /**
- * Work of unknown length, one step after the other. Nothing of a step is kept once the next one has begun: a chain of composed futures would
- * keep what each of them read until the last is done. Stateless.
+ * An asynchronous loop that retains nothing of a step once the next has started. A chain of composed futures would
+ * retain the data of every step until the last one completes. Stateless.
  */
 public final class Steps {
     private Steps() {}
 
-    /** Does steps until one says false, or fails. */
+    /** Repeats a step until it returns false or fails. */
     public static Future<Void> whileTrue(Supplier<Future<Boolean>> step) {
         Promise<Void> over = Promise.promise();
         goOn(step, over);
         return over.future();
     }
 
-    /** Without a call inside a call while nothing has to be waited for. */
+    /** Iterates instead of recursing while steps complete synchronously. */
     private static void goOn(Supplier<Future<Boolean>> step, Promise<Void> over) {
         Future<Boolean> taken;
         do {

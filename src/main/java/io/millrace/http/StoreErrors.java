@@ -1,6 +1,6 @@
 package io.millrace.http;
 
-/** Problems in the words of S3, which its clients show to people. Stateless. */
+/** Maps problems to S3 errors, which S3 clients show to users. Stateless. */
 final class StoreErrors {
     private StoreErrors() {}
 

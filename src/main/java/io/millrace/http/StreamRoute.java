@@ -7,11 +7,12 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * A method and a path whose request or answer is a stream without end, or a file. Immutable.
+ * An HTTP method and path whose request or response is an unbounded stream or a file. Immutable.
  *
- * @param path as OpenAPI writes it, or ending in {@code *} for everything below
- * @param needs rights that its address tells of, for as long as it goes on
- * @param mediaType of the body for which this route stands before a {@link Route} of the same path; empty for any
+ * @param path the path in OpenAPI syntax, or a prefix ending in {@code *}
+ * @param needs the permissions required by the path and query for the lifetime of the stream
+ * @param mediaType the body media type for which this route takes precedence over a {@link Route} with the same path;
+ *     empty for any
  */
 public record StreamRoute(
         HttpMethod method,
@@ -21,28 +22,31 @@ public record StreamRoute(
         Set<String> query,
         Handler<RoutingContext> handler)
         implements Endpoint {
-    /** Where a request that became a WebSocket has its {@link SocketEnd}. */
+    /** The routing context key of the {@link SocketEnd} of a request that was upgraded to a WebSocket. */
     public static final String SOCKET = "web socket";
 
-    /** Where a request has what ends its stream with a reason, a {@code Consumer<String>}, when the stream has a way of its own to say so. */
+    /**
+     * The routing context key of a {@code Consumer<String>} that ends the stream with a reason. Set by streams that can
+     * report one themselves.
+     */
     public static final String END = "end of the stream";
 
-    /** Where a request has the {@link Rights} of who sent it. */
+    /** The routing context key of the caller's {@link Rights}. */
     public static final String RIGHTS = "rights";
 
-    /** The query of a page for people: any parameter. */
+    /** Allows any query parameter, for browser pages. */
     static final Set<String> ANY_QUERY = Set.of("*");
 
     public StreamRoute {
         query = Set.copyOf(query);
     }
 
-    /** What who sent a request may see and do. */
+    /** Returns the caller's permissions. */
     public static Rights rights(RoutingContext context) {
         return Objects.requireNonNull(context.get(RIGHTS), "the request was not routed through ApiDispatch");
     }
 
-    /** Whether this is a page or a file for people; it is no part of what is described to programs. */
+    /** Returns whether this is a browser page or static file, which the OpenAPI document omits. */
     public boolean isPage() {
         return query.equals(ANY_QUERY);
     }

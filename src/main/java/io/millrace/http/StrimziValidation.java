@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Holds requests against their description as the Strimzi bridge does, in the sentences of its validation: there a number in quotes
- * is refused, which others may send. Records are not looked at here but by their parser, which would have to read them twice
- * otherwise. Stateless.
+ * Validates requests against their schema as the Strimzi bridge does, with the same messages. For example, it rejects
+ * quoted numbers, which other clients may send. Records are left to their parser, so that they are not read twice.
+ * Stateless.
  */
 public final class StrimziValidation {
     private static final Set<String> NUMBERS = Set.of("partition", "timeout", "max_bytes");
@@ -19,7 +19,7 @@ public final class StrimziValidation {
 
     private StrimziValidation() {}
 
-    /** Refuses a request that does not fit. */
+    /** Rejects an invalid request. */
     public static void check(Route route, ApiRequest request) {
         List<String> complaints = new ArrayList<>();
         request.path().forEach((name, text) -> checkText(name, text, complaints));
@@ -40,7 +40,7 @@ public final class StrimziValidation {
             Object value = Json.decodeValue(request.body());
             return value == null ? new JsonObject() : value;
         } catch (DecodeException malformed) {
-            return request.json(); // Says what is wrong with it.
+            return request.json(); // Throws the parse error.
         }
     }
 
@@ -79,7 +79,7 @@ public final class StrimziValidation {
             Object value = object.getValue(name);
             if (field == null) {
                 complaints.add(unknownProperty(name));
-            } else if (value != null) { // Null is "not given" for clients that write every field that they know.
+            } else if (value != null) { // Null means "not set", for clients that serialize every field.
                 int before = complaints.size();
                 check(field, value, complaints);
                 if (complaints.size() > before) {
@@ -89,7 +89,7 @@ public final class StrimziValidation {
         }
     }
 
-    /** What the bridge says of a field that it does not know. */
+    /** Returns the bridge's message for an unknown field. */
     public static String unknownProperty(String name) {
         return "Property \"" + name + "\" does not match additional properties schema";
     }

@@ -11,11 +11,14 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Who sent a request, among the headers of an {@link ApiRequest}, with which it goes to other nodes too. Stateless. */
+/**
+ * Stores the caller's identity in the headers of an {@link ApiRequest}, so that it is forwarded to other brokers too.
+ * Stateless.
+ */
 public final class CallerHeaders {
     private static final String PRINCIPAL = "principal";
     private static final String HOST = "client";
-    /** Names may hold anything, so each is written as in a form; commas stand between them. */
+    /** A comma-separated list. Names may contain any character, so each is form-encoded. */
     private static final String GROUPS = "groups";
 
     private CallerHeaders() {}

@@ -11,17 +11,17 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Says who may ask what over HTTP, by the same rules as for Kafka's clients. The node that a request comes to decides; others that help to
- * answer it trust that. Thread-safe because it has no state of its own.
+ * Authorizes HTTP requests with the same ACLs as Kafka requests. The broker that receives a request decides, and
+ * brokers that help serve it trust that decision. Thread-safe because it has no state of its own.
  */
 public final class HttpAccess {
     private final AccessControl control;
     private final Set<String> open;
 
     /**
-     * Access by these rules.
+     * Creates an authorizer.
      *
-     * @param open routes that everybody may ask
+     * @param open the routes that require no permission
      */
     public HttpAccess(AccessControl control, Set<String> open) {
         this.control = control;
@@ -32,7 +32,7 @@ public final class HttpAccess {
         return control.isOn();
     }
 
-    /** Why somebody may not ask for this, as far as the address of the request tells; empty when it may be. */
+    /** Authorizes a request by its path and query. Returns the error, or empty if it is allowed. */
     public Optional<Problem> complaint(
             Caller caller, Endpoint endpoint, Map<String, String> path, Map<String, String> query) {
         String principal = caller.principal();
@@ -45,7 +45,7 @@ public final class HttpAccess {
                 .findFirst();
     }
 
-    /** What somebody may see and do, whenever it is asked. */
+    /** Returns a caller's permissions, which are evaluated on each check. */
     public Rights of(Caller caller) {
         return Rights.of(caller, control);
     }

@@ -11,20 +11,23 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Rights on the subjects of the schema registry: those on the topic of a subject. {@code orders-key}, {@code orders-value} and
- * {@code :.dev:orders-value} are about {@code orders}; any other subject is about a topic of its own name, whether there is one or not.
- * Stateless.
+ * Authorizes schema registry subjects with the permissions on the subject's topic. {@code orders-key}, {@code
+ * orders-value} and {@code :.dev:orders-value} map to {@code orders}. Any other subject maps to the topic of the same
+ * name, whether or not it exists. Stateless.
  */
 public final class SubjectAccess {
-    /** What a name has behind that of its topic. */
+    /** The suffixes that follow the topic name in a subject name. */
     private static final List<String> ENDS = List.of("-value", "-key");
 
-    /** To see the subject of the path; of a path that names a context alone, the resource leaves out what may not be seen. */
+    /**
+     * Requires permission to see the subject in the path. If the path names only a context, the resource filters out
+     * hidden subjects.
+     */
     public static final Needs TO_SEE = on(Operation.DESCRIBE, List.of());
 
     private SubjectAccess() {}
 
-    /** Asked for each record that is decoded. */
+    /** Called for every decoded record. */
     static String topicOf(SubjectName subject) {
         String name = subject.name();
         for (String end : ENDS) {
@@ -35,33 +38,35 @@ public final class SubjectAccess {
         return name;
     }
 
-    /** The context that a path of the registry leads into: {@code dev}, {@code .dev} and {@code :.dev:} are the same. */
+    /** Returns the context in a registry path. {@code dev}, {@code .dev} and {@code :.dev:} are equivalent. */
     public static SubjectName context(Map<String, String> path) {
         String name = path.getOrDefault("context", "").replace(":", "");
         return new SubjectName(name.startsWith(".") ? name : "." + name, "");
     }
 
-    /** The subject, the context, or without either the registry, that a path is about: rights and resources read it here. */
+    /**
+     * Returns the scope of a path: a subject, a context or the whole registry. Shared by authorization and resources.
+     */
     public static SubjectName scope(Map<String, String> path) {
         return context(path).sibling(path.getOrDefault("subject", ""));
     }
 
-    /** Whether a caller may know of a subject. */
+    /** Returns whether a subject is visible to the caller. */
     public static boolean sees(Rights rights, SubjectName subject) {
         return rights.seeTopic(topicOf(subject));
     }
 
-    /** The schemas that a caller may know of: an id stands for nothing whose subjects are all hidden. */
+    /** Returns a lookup of the schemas visible to the caller. An ID is not found if all its subjects are hidden. */
     public static SchemaLookup seen(SchemaLookup schemas, Rights rights) {
         return rights.access() == Access.EVERYTHING ? schemas : schemas.seenBy(subject -> sees(rights, subject));
     }
 
-    /** An operation on the subject of the path; a path that names a context alone is about all that is in it. */
+    /** Requires an operation on the subject in the path. A path that names only a context covers everything in it. */
     public static Needs toSubject(Operation operation) {
         return on(operation, List.of(Right.onCluster(Operation.ALTER)));
     }
 
-    /** An operation on the settings of the subject of the path, or on those of the registry or a context. */
+    /** Requires an operation on the config of the subject in the path, of a context or of the registry. */
     public static Needs toSettings(Operation operation) {
         return on(operation, List.of(Right.onCluster(operation)));
     }

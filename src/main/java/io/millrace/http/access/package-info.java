@@ -1,6 +1,7 @@
 /**
- * Whether somebody has the rights that a route {@link io.millrace.http.Needs}, and the rights to schemas, which are those to their topics.
- * What a request touches beside that asks for the right itself, of {@link io.millrace.http.Rights}.
+ * Checks the permissions that a route {@link io.millrace.http.Needs}, and maps schema permissions to topic permissions.
+ * Any other resource that a request accesses is authorized at the point of access, through {@link
+ * io.millrace.http.Rights}.
  */
 @NullMarked
 package io.millrace.http.access;

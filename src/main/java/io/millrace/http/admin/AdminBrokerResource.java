@@ -31,8 +31,8 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * The cluster and its brokers: state, configs, log directories; a broker answers for itself, whichever is asked. Thread-safe because
- * it has no mutable state.
+ * Serves the state, configs and log directories of the cluster and its brokers. A request about a broker is forwarded
+ * to that broker. Thread-safe because it has no mutable state.
  */
 public final class AdminBrokerResource {
     private static final int TIMEOUT_MS = 10_000;
@@ -98,7 +98,7 @@ public final class AdminBrokerResource {
         return broker;
     }
 
-    /** What the cluster is made of and what is wrong with it. */
+    /** Returns a summary of the cluster's composition and health. */
     public JsonObject overview() {
         ClusterImage image = cluster.image();
         QuorumStatus status = quorum.get();

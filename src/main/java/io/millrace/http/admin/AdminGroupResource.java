@@ -33,8 +33,8 @@ import io.vertx.core.json.JsonObject;
 import java.util.function.Supplier;
 
 /**
- * Groups: lists, members, lag, history, deletion, and resets of positions. A group's coordinator answers, whichever node is asked.
- * Thread-safe because it has no mutable state.
+ * Serves groups: listing, members, lag, history, deletion and offset resets. Requests are forwarded to the group
+ * coordinator. Thread-safe because it has no mutable state.
  */
 public final class AdminGroupResource {
 
@@ -105,7 +105,10 @@ public final class AdminGroupResource {
                 handler);
     }
 
-    /** A reset may be what a group begins with. Its plan creates nothing: before the first group of all, this node makes it. */
+    /**
+     * A reset can create a group, but a dry run must create nothing. This broker therefore handles dry runs while the
+     * cluster has never had a group.
+     */
     private Future<Integer> resetBy(ApiRequest request) {
         return reset.isPlanBeforeAllGroups(request)
                 ? Future.succeededFuture(forwarded.nodeId())
@@ -114,7 +117,7 @@ public final class AdminGroupResource {
                         .map(outcome -> Problems.valueOf(outcome).nodeId());
     }
 
-    /** Groups with positions in a topic, as of the latest round of looking at groups. */
+    /** Lists the groups with committed offsets in a topic, as of the latest group check. */
     private Future<ApiReply> ofTopic(ApiRequest request) {
         new TopicViews(cluster).topic(request);
         return nodes.askLeaders(OF_TOPIC_HERE, request, InternalTopics.CONSUMER_OFFSETS)
@@ -138,7 +141,7 @@ public final class AdminGroupResource {
         return descriptions.of(request.pathParameter("group"), request.rights()).map(ApiReply::json);
     }
 
-    /** Positions with what is left behind them; what nobody could look at is null. */
+    /** Returns committed offsets and their lag. Unknown values are null. */
     private Future<ApiReply> lag(ApiRequest request) {
         return insight.lag(request.pathParameter("group")).map(outcome -> {
             GroupLag group = Problems.valueOf(outcome).in(request.rights()::seeTopic);

@@ -28,8 +28,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A node as a whole: the verticle instances that own its partitions, and its way out of the cluster. Thread-safe because it has no
- * mutable state.
+ * Serves broker-wide operations: scaling the verticle instances that own its partitions, and draining it. Thread-safe
+ * because it has no mutable state.
  */
 public final class AdminNodeResource {
     private static final int TIMEOUT_MS = 10_000;
@@ -44,9 +44,9 @@ public final class AdminNodeResource {
     private final int nodeId;
 
     /**
-     * A resource.
+     * Creates the resource.
      *
-     * @param configs refuses changes on a node that is read-only over HTTP
+     * @param configs rejects changes if the broker's HTTP API is read-only
      */
     public AdminNodeResource(
             ClusterView cluster,
@@ -101,7 +101,7 @@ public final class AdminNodeResource {
                 .put("instances", each)));
     }
 
-    /** The body {@code {"count": 4}}. */
+    /** Expects a body such as {@code {"count": 4}}. */
     private Future<ApiReply> setInstances(ApiRequest request) {
         boolean dryRun = request.querySwitch("dry_run");
         JsonFields body = request.json();
@@ -126,7 +126,10 @@ public final class AdminNodeResource {
         });
     }
 
-    /** Asks the controller to empty a node: its partitions get other homes, some at a time, and it gets no new ones. */
+    /**
+     * Asks the controller to drain a broker. Its partitions are reassigned a few at a time, and it receives no new
+     * ones.
+     */
     private Future<ApiReply> drain(ApiRequest request) {
         boolean dryRun = request.querySwitch("dry_run");
         BrokerRegistration broker = broker(request);
@@ -167,7 +170,7 @@ public final class AdminNodeResource {
         return stuck;
     }
 
-    /** Takes the wish back; what has moved stays where it is. */
+    /** Cancels a drain. Partitions that have already moved are not moved back. */
     private Future<ApiReply> stay(ApiRequest request) {
         boolean dryRun = request.querySwitch("dry_run");
         int broker = broker(request).nodeId();

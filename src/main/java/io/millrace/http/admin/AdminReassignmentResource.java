@@ -30,7 +30,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Moves partitions between brokers and elects their leaders. Thread-safe because it has no mutable state. */
+/** Serves partition reassignments and leader elections. Thread-safe because it has no mutable state. */
 public final class AdminReassignmentResource {
     private static final int MAX_NODE_ID = Integer.MAX_VALUE;
 
@@ -39,9 +39,9 @@ public final class AdminReassignmentResource {
     private final PartitionAdminService tentative;
 
     /**
-     * A resource.
+     * Creates the resource.
      *
-     * @param tentative decides and commits nothing
+     * @param tentative the dry-run service, which validates without committing
      */
     public AdminReassignmentResource(
             ClusterView cluster, PartitionAdminService partitions, PartitionAdminService tentative) {
@@ -58,7 +58,10 @@ public final class AdminReassignmentResource {
                 .takes(object().with("kind", oneOf("preferred", "unclean")).needs("partitions", listOf(place)));
     }
 
-    /** The body {@code {"partitions": [{"topic": "t", "partition": 0, "replicas": [1, 2]}]}}; no replicas take a move back. */
+    /**
+     * Expects a body such as {@code {"partitions": [{"topic": "t", "partition": 0, "replicas": [1, 2]}]}}. Omitting the
+     * replicas cancels a reassignment.
+     */
     private Future<ApiReply> reassign(ApiRequest request) {
         JsonFields body = request.json();
         List<AlterReassignment> commands = new ArrayList<>();
@@ -83,7 +86,7 @@ public final class AdminReassignmentResource {
         });
     }
 
-    /** The body {@code {"kind": "preferred", "partitions": [{"topic": "t", "partition": 0}]}}. */
+    /** Expects a body such as {@code {"kind": "preferred", "partitions": [{"topic": "t", "partition": 0}]}}. */
     private Future<ApiReply> elect(ApiRequest request) {
         JsonFields body = request.json();
         ElectLeader.Kind kind = kind(body.text("kind").orElse("preferred"));

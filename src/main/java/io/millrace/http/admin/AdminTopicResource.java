@@ -44,7 +44,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Topics with everything about them: lists, configs, more partitions, deletion. Thread-safe because it has no mutable state. */
+/**
+ * Serves topic administration: listing, configs, adding partitions and deletion. Thread-safe because it has no mutable
+ * state.
+ */
 public final class AdminTopicResource {
     /** Nobody looks for the partitions of the broker's own topics first, and there are a hundred of them. */
     private static final long ANY_BROKER = -1;
@@ -64,9 +67,9 @@ public final class AdminTopicResource {
     private final RetentionEffects effects;
 
     /**
-     * A resource.
+     * Creates the resource.
      *
-     * @param tentative decides and commits nothing
+     * @param tentative the dry-run service, which validates without committing
      */
     public AdminTopicResource(
             ClusterView cluster,
@@ -171,7 +174,7 @@ public final class AdminTopicResource {
                 .put("nodes", new JsonArray(topic.nodes()));
     }
 
-    /** What somebody wrote about a topic; empty where nobody has. */
+    /** Returns a user-supplied annotation of a topic, or an empty string if there is none. */
     private static String about(TopicRegistration topic, String key) {
         return topic.overrides().getOrDefault(key, "");
     }
@@ -194,7 +197,7 @@ public final class AdminTopicResource {
                 Configs.toJson(configs.effective(views.topic(request)).describe())));
     }
 
-    /** The configs that a topic without any of its own has. */
+    /** Returns the configs of a topic without overrides. */
     private Future<ApiReply> defaults(ApiRequest request) {
         return Future.succeededFuture(ApiReply.json(
                 Configs.toJson(TopicConfig.of(configs.effective(), Map.of()).describe())));
@@ -215,7 +218,7 @@ public final class AdminTopicResource {
         });
     }
 
-    /** A plan with what is in the topic and who uses it now. */
+    /** Adds the topic's current contents and usage to a plan. */
     private Future<JsonObject> withUse(ApiRequest request, TopicRegistration topic, JsonObject plan) {
         return use.of(topic, request.rights()).map(used -> plan.put("use", used));
     }

@@ -40,8 +40,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Transactions: which there are, how they stand, who has them as far as that is known, and their abort. A transactional id's coordinator answers, whichever node is
- * asked. Thread-safe because it has no mutable state.
+ * Lists transactions with their state and, if known, their owner, and aborts them. Requests are forwarded to the
+ * transaction coordinator. Thread-safe because it has no mutable state.
  */
 public final class AdminTransactionResource {
     private static final String LIST_HERE = "transactions";
@@ -49,14 +49,14 @@ public final class AdminTransactionResource {
     private static final Set<TransactionState> OPEN =
             Set.of(TransactionState.ONGOING, TransactionState.PREPARE_COMMIT, TransactionState.PREPARE_ABORT);
 
-    /** One that is not open has no age. */
+    /** A transaction that is not open has no age. */
     static final Comparator<JsonObject> OLDEST_FIRST = Comparator.comparing(
                     (JsonObject transaction) ->
                             Optional.ofNullable(transaction.getLong("age_ms")).orElse(-1L),
                     Comparator.reverseOrder())
             .thenComparing(transaction -> transaction.getString("transactional_id"));
 
-    /** The same order before there is any JSON. */
+    /** The same order, applied before conversion to JSON. */
     private static final Comparator<Listed> EARLIEST_FIRST = Comparator.comparingLong(
                     (Listed each) -> OPEN.contains(each.transaction().state())
                             ? each.transaction().startedMs()
@@ -80,9 +80,9 @@ public final class AdminTransactionResource {
     private final int nodeId;
 
     /**
-     * A resource.
+     * Creates the resource.
      *
-     * @param transactions refuses aborts on a node that is read-only over HTTP
+     * @param transactions rejects aborts if the broker's HTTP API is read-only
      */
     public AdminTransactionResource(
             TransactionService transactions,
@@ -122,7 +122,7 @@ public final class AdminTransactionResource {
                 handler);
     }
 
-    /** Those that have waited for the longest first; {@code state} is all, open, or a state by its name. */
+    /** Lists transactions, oldest first. {@code state} is all, open, or the name of a state. */
     private Future<ApiReply> list(ApiRequest request) {
         Page page = Page.of(request);
         states(request);
@@ -187,7 +187,7 @@ public final class AdminTransactionResource {
 
     private JsonArray toJson(List<Listed> listed, Map<String, Owner> known, Rights rights) {
         JsonArray transactions = new JsonArray();
-        long nowMs = clock.nowMs(); // One time for all rows, so that their ages sort as their starts do.
+        long nowMs = clock.nowMs(); // All rows use the same current time, so that ages sort like start times.
         for (Listed transaction : listed) {
             String id = transaction.transactionalId();
             transactions.add(toJson(id, transaction.transaction(), Optional.ofNullable(known.get(id)), rights, nowMs));
@@ -242,7 +242,7 @@ public final class AdminTransactionResource {
         });
     }
 
-    /** Aborts by fencing, as Kafka's admin clients do: the producer that has the id cannot go on with it. */
+    /** Aborts a transaction by fencing its producer, as Kafka's admin clients do. */
     private Future<ApiReply> abort(ApiRequest request) {
         boolean dryRun = request.querySwitch("dry_run");
         return describeHere(request).compose(standing -> {

@@ -15,8 +15,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * The state of the cluster and this node's figures as Server-Sent Events, one at once and then one every two seconds. A reader that
- * is behind is passed over until it has caught up. Thread-safe because each stream is owned by the event loop of its connection.
+ * Streams the cluster state and this broker's metrics as Server-Sent Events: one immediately, then one every two
+ * seconds. Events are skipped while a client is behind. Thread-safe because each stream is owned by its connection's
+ * event loop.
  */
 public final class ClusterStream {
     private static final long INTERVAL_MS = 2_000;
@@ -26,9 +27,10 @@ public final class ClusterStream {
     private final BooleanSupplier serves;
 
     /**
-     * Streams.
+     * Creates the handler.
      *
-     * @param serves false from the moment that the node stops: then streams end, so that readers do not take it for well
+     * @param serves false once the broker starts shutting down; streams then end, so that clients do not consider it
+     *     healthy
      */
     public ClusterStream(Vertx vertx, Supplier<JsonObject> state, BooleanSupplier serves) {
         this.vertx = vertx;

@@ -13,13 +13,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Changes of configs as requests and plans. Stateless. */
+/** Parses config change requests and renders their plans. Stateless. */
 final class ConfigRequests {
     static final BodySchema BODY = BodySchema.object().needs("configs", BodySchema.settings());
 
     private ConfigRequests() {}
 
-    /** The body {@code {"configs": {"key": "value", "other": null}}}. */
+    /** Parses a body such as {@code {"configs": {"key": "value", "other": null}}}. */
     static AlterConfig read(ApiRequest request, AlterConfig.Target target) {
         JsonFields body = request.json();
         List<ConfigOperation> operations = ConfigChanges.of(body.settings("configs"));
@@ -28,9 +28,9 @@ final class ConfigRequests {
     }
 
     /**
-     * What changes.
+     * Describes the changes.
      *
-     * @param before values of the target as they are now, as far as they are known here
+     * @param before the target's current values, as far as this broker knows them
      */
     static JsonObject plan(AlterConfig command, boolean dryRun, List<ConfigValue> before) {
         Map<String, String> known = new HashMap<>();

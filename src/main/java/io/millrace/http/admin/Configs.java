@@ -6,7 +6,7 @@ import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Locale;
 
-/** Configs as replies show them. Stateless. */
+/** Renders configs as JSON. Stateless. */
 final class Configs {
     private Configs() {}
 

@@ -10,8 +10,8 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 
 /**
- * Where each node serves the console, so that a page can name the others when its own node dies. Thread-safe because it has no mutable
- * state.
+ * Lists each broker's console address, so that a page can link to other brokers when its own fails. Thread-safe because
+ * it has no mutable state.
  */
 public final class ConsolePlaces {
     private static final String PLACE_HERE = "console-place";
@@ -34,7 +34,7 @@ public final class ConsolePlaces {
                 request -> nodes.ask(PLACE_HERE, request).map(found -> found.reply("consoles")));
     }
 
-    /** Nothing where no port is known; an empty host stands for every interface. */
+    /** Empty if the port is unknown. An empty host means all interfaces. */
     private JsonArray placeHere() {
         JsonArray places = new JsonArray();
         return http.port() <= 0

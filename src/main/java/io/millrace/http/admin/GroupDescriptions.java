@@ -16,7 +16,7 @@ import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 
-/** Groups of every protocol as they are now. Thread-safe because it has no state of its own. */
+/** Describes the current state of groups of any protocol. Thread-safe because it has no state of its own. */
 public final class GroupDescriptions {
     private final GroupService groups;
     private final ClusterView cluster;
@@ -66,7 +66,7 @@ public final class GroupDescriptions {
                 .put("members", members);
     }
 
-    /** The group if nobody is in it. What members would undo or prevent is refused by this, in a plan as when it is done. */
+    /** Returns the group if it has no members. Guards changes that members would undo or prevent, in dry runs too. */
     Future<JsonObject> withoutMembers(String groupId, Rights rights) {
         return of(groupId, rights).map(group -> {
             if (!group.getJsonArray("members").isEmpty()) {

@@ -120,7 +120,7 @@ final class GroupList {
                     .put("lag_ms", lagMs);
         }
 
-        /** Unknown sorts before zero. */
+        /** Unknown values sort before zero. */
         long number(String field) {
             Long value = switch (field) {
                 case "members" -> members;
@@ -138,7 +138,7 @@ final class GroupList {
         this.nodes = nodes;
     }
 
-    /** Serves the requests of other nodes from now on. */
+    /** Starts serving requests from other brokers. */
     void register() {
         nodes.register(LIST_HERE, this::listHere);
     }

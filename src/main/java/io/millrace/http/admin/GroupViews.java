@@ -14,11 +14,11 @@ import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Optional;
 
-/** Groups as replies show them. Stateless. */
+/** Renders groups as JSON. Stateless. */
 final class GroupViews {
     private GroupViews() {}
 
-    /** Groups out of which are left what a caller may not see. */
+    /** Filters out whatever the caller may not see. */
     static JsonArray seen(JsonArray groups, Rights rights) {
         return new JsonArray(groups.stream()
                 .filter(group -> isSeen((JsonObject) group, rights))
@@ -66,7 +66,7 @@ final class GroupViews {
         return assigned;
     }
 
-    /** Its tasks are told at {@code /admin/groups/{group}/streams}. */
+    /** Its tasks are at {@code /admin/groups/{group}/streams}. */
     static JsonObject toJson(StreamsGroupDescribe.Reply group) {
         JsonArray members = new JsonArray();
         group.members()
@@ -101,7 +101,7 @@ final class GroupViews {
                 .put("members", members);
     }
 
-    /** A group as far as it is about one topic; empty when it has no position there. */
+    /** Returns the part of a group that concerns one topic, or empty if it has no committed offset there. */
     static Optional<JsonObject> inTopic(GroupSummary group, String topic) {
         return group.topic(topic)
                 .map(there -> new JsonObject()

@@ -9,8 +9,8 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
- * The reasons for which this node is ready or not, as figures: {@code metadata} says whether the CP group of the cluster has a
- * leader and a majority. Thread-safe because what it asks is.
+ * Exposes this broker's readiness checks as metrics. {@code metadata} indicates whether the metadata quorum has a
+ * leader and a majority. Thread-safe because its source is.
  */
 public final class HealthFigures implements FigureSource {
     private final Supplier<List<HealthCheck>> health;

@@ -29,8 +29,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What went through nodes, topics and partitions: the past for charts, rates of this moment for lists. Each node answers for itself,
- * or another one when it is away. Thread-safe because what it keeps is.
+ * Serves the throughput of brokers, topics and partitions: history for charts and current rates for lists. Each broker
+ * reports its own, and another reports for it while it is down. Thread-safe because its state is.
  */
 public final class HistoryResource {
     private static final String HOT_HERE = "hot-partitions";
@@ -62,7 +62,7 @@ public final class HistoryResource {
         this.nodeId = nodeId;
     }
 
-    /** Adds the routes, and begins to keep the past of other nodes. */
+    /** Adds the routes and starts caching the history of other brokers. */
     public void addTo(RouteTable.Builder routes, Vertx vertx) {
         nodes.registerNow(HOT_HERE, request -> hotHere());
         kept.start(vertx);
@@ -87,7 +87,7 @@ public final class HistoryResource {
                 .get("/admin/topic-figures", HistoryResource::ofTopics, this::topics, "topics");
     }
 
-    // ---- the past of a node
+    // ---- broker history
 
     private static int broker(ApiRequest request) {
         return request.pathNumber("broker", ProblemCode.BROKER_NOT_FOUND);
@@ -116,7 +116,7 @@ public final class HistoryResource {
                 .put("interval_ms", ring.intervalMs());
     }
 
-    /** Columns of the same length; what is a rate, per second, is that of the time since the sample before. */
+    /** Returns columns of equal length. Rates are per second, over the interval since the previous sample. */
     private static JsonObject series(List<NodeSample> samples) {
         String[] names = {
             "time_ms",
@@ -150,7 +150,7 @@ public final class HistoryResource {
         return new JsonObject().put("series", series);
     }
 
-    // ---- this moment
+    // ---- current rates
 
     private JsonArray hotHere() {
         JsonArray here = new JsonArray();

@@ -21,8 +21,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The past of other nodes, for when they are gone: a node has its own in memory alone. Every minute each node asks the two before it, by
- * number. Thread-safe because the map is concurrent; it has two answers for each node of the cluster at most.
+ * Caches the metrics history of other brokers for when they are down, because a broker keeps its own only in memory.
+ * Every minute, each broker queries the two that precede it by node ID. Thread-safe because the map is concurrent; it
+ * holds at most two responses per broker.
  */
 final class KeptHistories {
     private static final Logger log = LoggerFactory.getLogger(KeptHistories.class);
@@ -40,7 +41,7 @@ final class KeptHistories {
     private final String handler;
     private final Map<String, Buffer> kept = new ConcurrentHashMap<>();
 
-    /** @param handler by which a node tells its own past */
+    /** @param handler the name of the handler that returns a broker's own history */
     KeptHistories(ClusterView cluster, ForwardedRequests forwarded, EveryNode nodes, String handler) {
         this.cluster = cluster;
         this.forwarded = forwarded;
@@ -53,7 +54,7 @@ final class KeptHistories {
         vertx.setPeriodic(FIRST_MS, INTERVAL_MS, tick -> look());
     }
 
-    /** Those that this node keeps the past of: the ones before it, and the last ones before the first. */
+    /** Returns the brokers whose history this broker caches: its predecessors, wrapping around. */
     static List<Integer> neighbours(List<Integer> reachable, int nodeId) {
         return reachable.stream()
                 .filter(node -> node != nodeId)
@@ -99,7 +100,7 @@ final class KeptHistories {
         return answer == null ? new JsonArray() : new JsonArray().add(answer.toJsonObject());
     }
 
-    /** What somebody still knows of a node that is away, the latest; empty columns where that is nothing. */
+    /** Returns the latest cached history of a broker that is down, or empty columns if there is none. */
     Future<ApiReply> of(ApiRequest request, JsonObject nothing) {
         return nodes.ask(KEPT_HERE, request)
                 .map(answers -> ApiReply.json(answers.found().stream()

@@ -11,7 +11,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import java.util.function.UnaryOperator;
 
-/** Figures for Prometheus, gathered on a worker. Thread-safe because it is immutable. */
+/** Serves Prometheus metrics, which are collected on a worker thread. Thread-safe because it is immutable. */
 public final class MetricsResource {
     private static final String TEXT = "text/plain; version=0.0.4; charset=utf-8";
     private static final String OPEN_METRICS = "application/openmetrics-text; version=1.0.0; charset=utf-8";
@@ -21,10 +21,10 @@ public final class MetricsResource {
     private final UnaryOperator<String> scrape;
 
     /**
-     * A resource.
+     * Creates the resource.
      *
-     * @param bound completes when there is something to scrape
-     * @param scrape the text of a format that is named by its media type
+     * @param bound completes when there are metrics to scrape
+     * @param scrape renders the metrics in the format of the given media type
      */
     public MetricsResource(Vertx vertx, Future<Void> bound, UnaryOperator<String> scrape) {
         this.bound = bound;

@@ -12,11 +12,14 @@ import io.millrace.service.data.PartitionRef;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 
-/** Deletes every record of a partition that this node leads, or says how many that would be. Thread-safe because it has no mutable state. */
+/**
+ * Deletes all records of a partition that this broker leads, or counts them for a dry run. Thread-safe because it has
+ * no mutable state.
+ */
 final class PartitionEmptying {
     private static final long TO_THE_END = -1;
 
-    /** How long the in-sync replicas have to follow; less than this node waits for the answers of others. */
+    /** How long to wait for the ISR to apply the deletion. Shorter than the timeout of requests to other brokers. */
     private static final int DELETION_MS = 4_000;
 
     private final OffsetService offsets;
@@ -44,7 +47,7 @@ final class PartitionEmptying {
                 });
     }
 
-    /** Counts what is gone, which may be all although somebody did not confirm it in time. */
+    /** Counts the deleted records. All may be deleted even if a replica did not acknowledge in time. */
     private Future<JsonObject> delete(PartitionRef place, JsonObject plan, long start) {
         return offsets.deleteRecords(place, TO_THE_END, DELETION_MS)
                 .compose(deleted -> start(place).map(now -> {

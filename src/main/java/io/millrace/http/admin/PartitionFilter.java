@@ -6,7 +6,7 @@ import io.millrace.http.ApiRequest;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRefused;
 
-/** Which partitions of a list somebody wants to see. */
+/** A filter for partition lists. */
 enum PartitionFilter {
     ALL,
     UNDER_REPLICATED,

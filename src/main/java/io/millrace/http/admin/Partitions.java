@@ -7,7 +7,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 
-/** Partitions as replies show them. Stateless. */
+/** Renders partitions as JSON. Stateless. */
 final class Partitions {
     private Partitions() {}
 
@@ -36,7 +36,7 @@ final class Partitions {
         return stale ? shown.putNull("under_replicated").put("stale", true) : shown;
     }
 
-    /** What is in the object store. */
+    /** Renders what is in remote storage. */
     private static JsonObject toJson(TierMark mark) {
         return new JsonObject()
                 .put("start_offset", mark.startOffset())

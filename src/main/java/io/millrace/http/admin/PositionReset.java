@@ -41,8 +41,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Puts the positions of a group elsewhere: to the first or the last record, to an offset, to a time, or on or back by some offsets. The plan is shown first; a
- * group with members refuses, for they would go on where they are. Thread-safe because it has no mutable state.
+ * Resets a group's committed offsets: to the earliest or latest offset, to an offset or a timestamp, or by a relative
+ * shift. The plan is shown first. A group with members is rejected, because they would continue from their current
+ * positions. Thread-safe because it has no mutable state.
  */
 public final class PositionReset {
     static final BodySchema BODY = object().needs("topic", text())
@@ -58,9 +59,9 @@ public final class PositionReset {
     private final ClusterView cluster;
 
     /**
-     * A reset.
+     * Creates the handler.
      *
-     * @param groups refuses commits on a node that is read-only over HTTP
+     * @param groups rejects commits if the broker's HTTP API is read-only
      */
     public PositionReset(
             GroupService groups, GroupDescriptions descriptions, RoutedOffsets offsets, ClusterView cluster) {
@@ -76,7 +77,10 @@ public final class PositionReset {
         }
     }
 
-    /** The body {@code {"topic": "t", "partitions": [0], "to": "earliest"}}; no partitions means all. */
+    /**
+     * Expects a body such as {@code {"topic": "t", "partitions": [0], "to": "earliest"}}. Omitting the partitions
+     * selects all.
+     */
     Future<ApiReply> reset(ApiRequest request) {
         String groupId = request.pathParameter("group");
         boolean dryRun = request.querySwitch("dry_run");
@@ -112,13 +116,15 @@ public final class PositionReset {
         });
     }
 
-    /** Whether only a plan is asked for while the cluster has had no group yet, so that there is nobody who coordinates them. */
+    /**
+     * Returns whether this is a dry run in a cluster that has never had a group and therefore has no group coordinator.
+     */
     boolean isPlanBeforeAllGroups(ApiRequest request) {
         return request.querySwitch("dry_run")
                 && cluster.image().topic(InternalTopics.CONSUMER_OFFSETS).isEmpty();
     }
 
-    /** A group that is not there yet has no members: it begins with these positions. */
+    /** A group that does not exist has no members, and is created with these offsets. */
     private Future<Void> requireNoMembers(String groupId, Rights rights) {
         return descriptions.withoutMembers(groupId, rights).<Void>mapEmpty().recover(failure -> {
             boolean absent = failure instanceof RequestRefused refused
@@ -127,7 +133,7 @@ public final class PositionReset {
         });
     }
 
-    /** Where the group is now. */
+    /** Returns the group's current committed offsets. */
     private Future<List<Long>> committed(String groupId, List<Move> moves) {
         return committedAt(groupId, moves.stream().map(Move::place).toList());
     }
@@ -184,7 +190,7 @@ public final class PositionReset {
         };
     }
 
-    /** Where the group is, and so many offsets on; back where the number is negative. */
+    /** Returns the committed offset shifted by {@code by}, which may be negative. */
     private Future<Long> shifted(String groupId, PartitionRef place, long by) {
         TopicPartition partition = new TopicPartition(place.topic(), place.partition());
         return committedAt(groupId, List.of(partition)).compose(found -> {
@@ -204,7 +210,7 @@ public final class PositionReset {
                 ProblemCode.UNPROCESSABLE, "The field '" + name + "' is missing from the request body."));
     }
 
-    /** An offset that is there to be read; the nearest one otherwise. */
+    /** Clamps an offset to the readable range of the log. */
     private Future<Long> within(PartitionRef place, OffsetQuery latest, long wanted) {
         return offsets.find(place, new OffsetQuery.Earliest())
                 .compose(first -> offsets.find(place, latest)
@@ -219,7 +225,7 @@ public final class PositionReset {
         return groups.submit(groupId, command).map(outcome -> {
             if (outcome instanceof Outcome.Refused<OffsetCommit.Reply> refused
                     && refused.refusal().reason() == Refusal.Reason.UNKNOWN_MEMBER_ID) {
-                throw new RequestRefused(GroupDescriptions.hasMembers(groupId)); // One has joined since.
+                throw new RequestRefused(GroupDescriptions.hasMembers(groupId)); // A member has joined in the meantime.
             }
             Problems.valueOf(outcome).positions().stream()
                     .flatMap(stored -> stored.refusal().stream())
@@ -232,7 +238,7 @@ public final class PositionReset {
         });
     }
 
-    /** Each position with the one before, null where there was none. */
+    /** Renders each new offset with the previous one, which is null if there was none. */
     private static JsonArray positions(List<Long> before, List<Move> moves) {
         JsonArray positions = new JsonArray();
         for (int index = 0; index < moves.size(); index++) {
@@ -247,7 +253,7 @@ public final class PositionReset {
         return positions;
     }
 
-    /** Where an application of Kafka Streams keeps what it has worked out, which a reset leaves as it is. */
+    /** Returns the topics that hold a Kafka Streams application's state, which a reset does not change. */
     private List<String> states(String groupId, Rights rights) {
         return ApplicationTopics.of(
                 groupId,

@@ -37,8 +37,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * The copies of a topic's partitions: how far each is, how large, its segments, and the keys that fill it. Each node answers for
- * what it has. Thread-safe because it has no mutable state.
+ * Serves a topic's replicas: their offsets, sizes, segments and hot keys. Each broker reports its own replicas.
+ * Thread-safe because it has no mutable state.
  */
 public final class ReplicaResource {
     private static final String REPLICAS_HERE = "replicas";
@@ -52,7 +52,7 @@ public final class ReplicaResource {
     private final Supplier<Optional<Refusal>> doubt;
     private final int nodeId;
 
-    /** @param doubt why users and rules may be others than this node knows; empty as a rule */
+    /** @param doubt the reason why this broker's credentials and ACLs may be stale; normally empty */
     public ReplicaResource(
             TopicViews views,
             NodeInsight insight,
@@ -114,8 +114,7 @@ public final class ReplicaResource {
                 .sorted()
                 .toList();
         return nodes.ask(REPLICAS_HERE, request, homes).map(answers -> {
-            if (!request.rights()
-                    .have(Right.onCluster(DESCRIBE))) { // Paths are about the machine, not about the topic.
+            if (!request.rights().have(Right.onCluster(DESCRIBE))) { // Paths describe the host, not the topic.
                 answers.found().forEach(replica -> replica.remove("directory"));
             }
             Map<Integer, List<JsonObject>> byPartition = new HashMap<>();
@@ -134,7 +133,10 @@ public final class ReplicaResource {
         });
     }
 
-    /** Lag is counted in offsets behind the leader's log end as it was said in the same round; null while nobody leads. */
+    /**
+     * Lag is measured in offsets behind the leader's log end offset from the same query. It is null if there is no
+     * leader.
+     */
     private static JsonObject toJson(PartitionRegistration partition, List<JsonObject> replicas) {
         Long leaderEnd = replicas.stream()
                 .filter(replica -> replica.getInteger("broker") == partition.leader())
@@ -227,7 +229,7 @@ public final class ReplicaResource {
                 .put("keys", keys);
     }
 
-    /** As text where it is UTF-8, and always as base64. */
+    /** Renders the key as base64, and also as text if it is valid UTF-8. */
     private static JsonObject toJson(RecordKey key) {
         ByteBuffer prefix = key.prefix();
         byte[] bytes = new byte[prefix.remaining()];
@@ -239,7 +241,7 @@ public final class ReplicaResource {
                     .decode(ByteBuffer.wrap(bytes))
                     .toString();
         } catch (CharacterCodingException binary) {
-            // Then there is only base64.
+            // Not UTF-8, so only base64 is returned.
         }
         return new JsonObject()
                 .put("key", text)

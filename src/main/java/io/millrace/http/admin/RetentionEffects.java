@@ -27,8 +27,9 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * What a change of configs would take from topics: records that retention deletes then and not now, those of which compaction leaves
- * the last of each key, and those that are in the object store alone when it is to have none any more. Each node looks at what it leads. Thread-safe because it has no mutable state.
+ * Computes the data that a config change would delete: records newly expired by retention, records subject to
+ * compaction, and records that exist only in remote storage when tiering is disabled. Each broker checks the partitions
+ * it leads. Thread-safe because it has no mutable state.
  */
 public final class RetentionEffects {
     private static final String HERE = "retention-effects";
@@ -54,8 +55,8 @@ public final class RetentionEffects {
     }
 
     /**
-     * What topics lose by a change that was decided and not committed: {@code losses}, by topic and by how they come about, and the nodes
-     * that did not say.
+     * Returns the effects of a validated but uncommitted change: {@code losses} by topic and cause, and the brokers
+     * that did not respond.
      */
     Future<JsonObject> of(MetadataChange change) {
         ApiRequest question = new ApiRequest(
@@ -131,7 +132,7 @@ public final class RetentionEffects {
                         .toList())));
     }
 
-    /** Whether there is anything to look for: most changes of configs are about something else. */
+    /** Returns whether the change can delete more data. Most config changes cannot. */
     static boolean deletesMore(TopicConfig now, TopicConfig then) {
         return then.cleanupDelete()
                 && (!now.cleanupDelete()

@@ -6,9 +6,9 @@ import io.millrace.http.RequestRefused;
 import java.util.Comparator;
 import java.util.List;
 
-/** What somebody wants a list sorted by: the parameters {@code sort} and {@code order}. Immutable. */
+/** The requested sort order of a list, from the {@code sort} and {@code order} parameters. Immutable. */
 record Sorting(String by, boolean descending) {
-    /** What a request asks for out of what is known, of which the first is meant when it does not say. */
+    /** Parses the sort order. The first of the known fields is the default. */
     static Sorting of(ApiRequest request, List<String> known) {
         String by = request.queryParameter("sort").orElse(known.get(0));
         String order = request.queryParameter("order").orElse("asc");

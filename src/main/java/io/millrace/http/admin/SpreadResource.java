@@ -35,8 +35,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Proposes an even spread of partitions over brokers, with what would have to be copied and who would lead how many. Nothing moves by it.
- * Thread-safe because it has no mutable state.
+ * Proposes a balanced assignment of partitions to brokers, with the data to replicate and the resulting leader counts.
+ * It does not start a reassignment. Thread-safe because it has no mutable state.
  */
 public final class SpreadResource {
     private static final String SIZES_HERE = "partition-sizes";
@@ -65,7 +65,10 @@ public final class SpreadResource {
 
     private record Wish(List<Place> places, List<Integer> brokers, Optional<Integer> replicas) {}
 
-    /** The body {@code {"partitions": [{"topic": "t", "partition": 0}], "brokers": [1, 2], "replicas": 2}}; the last two may be missing. */
+    /**
+     * Parses a body such as {@code {"partitions": [{"topic": "t", "partition": 0}], "brokers": [1, 2], "replicas": 2}}.
+     * The last two fields are optional.
+     */
     private static Wish wish(ApiRequest request) {
         JsonFields body = request.json();
         List<Place> places = new ArrayList<>();
@@ -149,7 +152,7 @@ public final class SpreadResource {
                 .put("brokers", brokers(image, proposal));
     }
 
-    /** Why a partition is left where it is, if not because it is where it should be. */
+    /** Returns why a partition is not moved, unless it is already in the right place. */
     private static Optional<String> obstacle(ClusterImage image, Move move, int brokers) {
         int copies = move.from().size();
         if (!move.to().equals(move.from())) {
@@ -175,7 +178,7 @@ public final class SpreadResource {
         return broker != null && broker.active();
     }
 
-    /** What each broker leads and has, in the whole cluster, before and after. */
+    /** Returns each broker's cluster-wide leader and replica counts, before and after. */
     private static JsonArray brokers(ClusterImage image, SpreadProposal proposal) {
         Map<Place, List<Integer>> moved = proposal.moves().stream()
                 .filter(move -> !move.to().equals(move.from()))

@@ -22,7 +22,8 @@ import java.util.OptionalDouble;
 import java.util.function.Supplier;
 
 /**
- * How the cluster stands: health of each node with reasons, and disks with the hours they will last. Each node answers for itself. Thread-safe because it has no mutable state.
+ * Serves cluster status: each broker's health checks, and its disks with the hours until they are full. Each broker
+ * reports its own. Thread-safe because it has no mutable state.
  */
 public final class StandingResource {
     private static final String HEALTH_HERE = "health";

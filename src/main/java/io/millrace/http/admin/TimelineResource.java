@@ -17,8 +17,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * How many records of a topic are from when, by the timestamps in its logs; each node counts what it leads. Thread-safe because it has no
- * mutable state.
+ * Serves a histogram of a topic's records by timestamp. Each broker counts the partitions it leads. Thread-safe because
+ * it has no mutable state.
  */
 public final class TimelineResource {
     private static final String SPAN_HERE = "timeline-span";

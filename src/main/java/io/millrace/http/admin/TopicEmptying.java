@@ -24,8 +24,8 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Deletes every record of a topic and keeps the topic; each leader does it for the partitions it leads, and the plan says how many
- * offsets that is. Thread-safe because it has no mutable state.
+ * Deletes all records of a topic but keeps the topic. Each broker handles the partitions it leads, and the plan reports
+ * the number of offsets. Thread-safe because it has no mutable state.
  */
 public final class TopicEmptying {
     private static final String EMPTY_HERE = "topic-empty";
@@ -38,9 +38,9 @@ public final class TopicEmptying {
     private final int nodeId;
 
     /**
-     * A resource.
+     * Creates the resource.
      *
-     * @param offsets deletes nothing on a node that is read-only over HTTP
+     * @param offsets rejects deletions if the broker's HTTP API is read-only
      */
     public TopicEmptying(ClusterView cluster, OffsetService offsets, EveryNode nodes, TopicUse use, int nodeId) {
         this.cluster = cluster;

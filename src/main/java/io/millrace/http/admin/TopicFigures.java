@@ -21,9 +21,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Size and rates of topics over all nodes: each says what the partitions have that it leads. They are null for a topic with a
- * partition that is offline or whose leader did not respond. Thread-safe because it has no mutable
- * state.
+ * Aggregates topic sizes and rates across brokers, each of which reports the partitions it leads. The values are null
+ * if a partition is offline or its leader did not respond. Thread-safe because it has no mutable state.
  */
 public final class TopicFigures {
     private static final String HERE = "topic-figures";
@@ -43,17 +42,20 @@ public final class TopicFigures {
         nodes.registerNow(HERE, this::here);
     }
 
-    /** The topics that a query names; empty where it says nothing of topics. Whoever reads them reads them here. */
+    /**
+     * Returns the topics named in a query, or empty if the parameter is absent. This is the only place that parses
+     * them.
+     */
     static Optional<List<String>> named(Map<String, String> query) {
         return Optional.ofNullable(query.get("topics")).map(names -> List.of(names.split(",", -1)));
     }
 
-    /** Figures of every topic, by name. */
+    /** Returns the metrics of all topics, by name. */
     Future<Map<String, JsonObject>> ofAll() {
         return ask(Map.of());
     }
 
-    /** Figures of some topics, by name; one that is not there is missing. */
+    /** Returns the metrics of the given topics, by name. Unknown topics are omitted. */
     Future<Map<String, JsonObject>> of(List<String> names) {
         return names.isEmpty() ? Future.succeededFuture(Map.of()) : ask(Map.of("topics", String.join(",", names)));
     }
@@ -86,7 +88,7 @@ public final class TopicFigures {
         return here;
     }
 
-    /** A topic that is gone by now is passed over. */
+    /** Skips topics that have been deleted in the meantime. */
     private Collection<TopicRegistration> chosen(ApiRequest request) {
         Optional<List<String>> names = named(request.query());
         return names.isEmpty()

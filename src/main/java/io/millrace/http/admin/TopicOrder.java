@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** The order in which somebody wants to see topics. Immutable. */
+/** The requested sort order of a topic list. Immutable. */
 record TopicOrder(Sorting sorting) {
     private static final List<String> KNOWN = List.of("name", "partitions", "size", "rate", "records");
 
@@ -16,7 +16,7 @@ record TopicOrder(Sorting sorting) {
         return new TopicOrder(Sorting.of(request, KNOWN));
     }
 
-    /** Whether topics cannot be sorted by what the metadata say of them. */
+    /** Returns whether sorting requires metrics in addition to metadata. */
     boolean needsFigures() {
         return !List.of("name", "partitions").contains(sorting.by());
     }

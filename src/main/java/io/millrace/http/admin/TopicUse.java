@@ -28,12 +28,12 @@ import java.util.Set;
 import java.util.function.LongSupplier;
 
 /**
- * What is in a topic and who uses it now, which every plan says that takes something away: each node tells of the partitions it leads and
- * of the groups it coordinates. Thread-safe because it has no mutable state.
+ * Reports a topic's contents and current usage, which the plan of every destructive change includes. Each broker
+ * reports the partitions it leads and the groups it coordinates. Thread-safe because it has no mutable state.
  */
 public final class TopicUse {
     private static final String HERE = "topic-use";
-    /** Whoever has written within this time is taken for a producer of today. */
+    /** A producer that wrote within this time is considered active. */
     private static final long RECENT_MS = 600_000;
 
     private final ClusterView cluster;
@@ -44,9 +44,9 @@ public final class TopicUse {
     private final LongSupplier nowMs;
 
     /**
-     * Asks nodes.
+     * Creates an instance.
      *
-     * @param nowMs wall clock, to compare with timestamps of records
+     * @param nowMs the wall clock, for comparison with record timestamps
      */
     public TopicUse(
             ClusterView cluster,
@@ -64,7 +64,7 @@ public final class TopicUse {
         nodes.register(HERE, this::here);
     }
 
-    /** The use of one topic, for the plan of a change to it. */
+    /** Returns the usage of one topic, for the plan of a change to it. */
     Future<JsonObject> of(TopicRegistration topic, Rights rights) {
         ApiRequest question = new ApiRequest(
                 HttpMethod.GET, "/admin/topic-use", Map.of("topic", topic.name()), Map.of(), Map.of(), Buffer.buffer());
@@ -81,7 +81,7 @@ public final class TopicUse {
                 });
     }
 
-    /** A producer that writes to partitions of several nodes is one. */
+    /** A producer that writes to several brokers is counted once. */
     private static JsonObject sum(List<JsonObject> found) {
         RecordAmount held = RecordAmount.NONE;
         double rate = 0;
@@ -119,7 +119,7 @@ public final class TopicUse {
                                 .put("groups", reading))));
     }
 
-    /** Ids of idempotent producers that have written lately; others leave no trace but the rate. */
+    /** Returns the IDs of recently active idempotent producers. Other producers show up only in the rate. */
     private Future<Set<Long>> producersOf(TopicRegistration topic) {
         List<Future<Outcome<List<ActiveProducer>>>> asked = new ArrayList<>();
         insight.replicas().of(topic).stream()

@@ -22,8 +22,8 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Everything that is wrong, from all nodes: each tells of its groups and disks. What a restart explains is young, and no alert yet.
- * Thread-safe because what it remembers is.
+ * Aggregates alerts from all brokers, each of which reports on its groups and disks. A condition that a restart could
+ * explain is pending ("young") and not raised yet. Thread-safe because its state is.
  */
 public final class AlertBoard {
     static final String NO_QUORUM = "no_quorum";
@@ -43,9 +43,9 @@ public final class AlertBoard {
     private final LastingStates quorumLoss = new LastingStates();
 
     /**
-     * A board.
+     * Creates the aggregator.
      *
-     * @param nowMs wall clock
+     * @param nowMs the wall clock
      */
     public AlertBoard(
             ClusterView cluster,
@@ -66,7 +66,7 @@ public final class AlertBoard {
         this.conditions = new ClusterConditions(afterMs, configs.minInsyncReplicas());
     }
 
-    /** Begins to look at nodes, partitions and what is here every so often, and to answer other nodes. */
+    /** Starts the periodic checks of brokers, partitions and local state, and starts serving other brokers. */
     public void start(Vertx vertx, long intervalMs) {
         nodes.register(HERE, request -> here.look(afterMs).map(ApiReply::json));
         vertx.setPeriodic(intervalMs, look -> {
@@ -77,9 +77,9 @@ public final class AlertBoard {
     }
 
     /**
-     * All that was found, by what it is worth. Immutable.
+     * All current findings, grouped by status. Immutable.
      *
-     * @param heard brokers that answered
+     * @param heard the brokers that responded
      */
     record Findings(
             long timeMs,
@@ -106,7 +106,7 @@ public final class AlertBoard {
         }
     }
 
-    /** All that is so now; what is muted says so with {@code muted} and {@code muted_until_ms}. */
+    /** Returns the current findings. Muted alerts have {@code muted} and {@code muted_until_ms} set. */
     Future<Findings> standing() {
         ApiRequest question =
                 new ApiRequest(HttpMethod.GET, "/admin/alerts", Map.of(), Map.of(), Map.of(), Buffer.buffer());
@@ -141,7 +141,7 @@ public final class AlertBoard {
         });
     }
 
-    /** Raised at once: no rolling restart explains it. */
+    /** Raised immediately, because a rolling restart cannot explain it. */
     private List<JsonObject> noQuorum() {
         QuorumStatus status = quorum.get();
         long now = clock.nowNanos();

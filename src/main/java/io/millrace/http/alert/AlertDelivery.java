@@ -23,17 +23,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells whoever the settings name when alerts are raised and when they are over. The controller does it, for all nodes;
+ * Notifies the configured receivers when alerts are raised and resolved. The controller does this for all brokers;
  * without a quorum, the survivor with the lowest node ID does.
  *
- * <p>What was told is remembered, and the difference to it is told next: nothing waits in a queue, and whoever could not be reached hears
- * later how things stand then. A new controller takes for told what stood before it. Confined to one event loop.
+ * <p>Each notification is the difference from the state last delivered. Nothing is queued, and a receiver that was
+ * unreachable later gets the then-current state. A new controller assumes that older alerts were already delivered.
+ * Confined to one event loop.
  */
 public final class AlertDelivery {
     private static final Logger log = LoggerFactory.getLogger(AlertDelivery.class);
 
     private static final long MAX_PAUSE_MS = 300_000;
-    /** Less than what whoever presses the button waits. */
+    /** Shorter than the timeout of the client that requests the test. */
     private static final long TEST_TIMEOUT_MS = 15_000;
 
     private final Vertx vertx;
@@ -54,11 +55,12 @@ public final class AlertDelivery {
     private boolean looking;
 
     /**
-     * A delivery.
+     * Creates the notifier.
      *
-     * @param nowMs wall clock
-     * @param isOurs whether this node is to do it now: it serves, and is the controller or reports in its place
-     * @param intervalMs how often alerts are looked at
+     * @param nowMs the wall clock
+     * @param isOurs whether this broker is currently responsible: it is serving, and is the controller or reports in
+     *     its place
+     * @param intervalMs the interval between alert checks
      */
     public AlertDelivery(
             Vertx vertx,
@@ -80,7 +82,7 @@ public final class AlertDelivery {
         this.intervalMs = intervalMs;
     }
 
-    /** A receiver and what it knows. Confined like the delivery. */
+    /** A receiver and the alerts delivered to it. Confined to the same event loop. */
     private static final class Told {
         private final AlertReceiver receiver;
         private Map<String, JsonObject> known = new HashMap<>();
@@ -144,7 +146,7 @@ public final class AlertDelivery {
         receivers = next;
     }
 
-    /** Who is told of alerts, without passwords; nobody where nothing is set that could be an address. */
+    /** Returns the receivers without their passwords. Empty if no valid address is configured. */
     List<String> named() {
         List<Told> now = receivers(configs.effective().alerts());
         now.forEach(told -> told.receiver.close());
@@ -152,9 +154,9 @@ public final class AlertDelivery {
     }
 
     /**
-     * Tells everybody who is told of alerts something to try the way.
+     * Sends a test notification to every receiver.
      *
-     * @return for each what went wrong, empty where nothing did
+     * @return the error for each receiver, or an empty string on success
      */
     Future<Map<String, String>> tryOut() {
         List<Told> now = receivers(configs.effective().alerts());
@@ -209,7 +211,7 @@ public final class AlertDelivery {
         if (told.telling || nowMs.getAsLong() < told.nextMs) {
             return;
         }
-        if (told.known.isEmpty()) { // Those that a former controller has had the time to tell.
+        if (told.known.isEmpty()) { // Assume delivery of the alerts that the previous controller had time to send.
             standing.forEach((key, alert) -> {
                 if (alert.getLong("raised_ms") != null
                         && alert.getLong("raised_ms") < controllerSinceMs - 2 * intervalMs) {

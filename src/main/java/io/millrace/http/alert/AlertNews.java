@@ -9,14 +9,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Which alerts were raised and which are over since somebody was told last. Immutable. */
+/** The alerts raised and resolved since the last notification. Immutable. */
 record AlertNews(List<JsonObject> raised, List<JsonObject> over) {
     AlertNews {
         raised = List.copyOf(raised);
         over = List.copyOf(over);
     }
 
-    /** What is new in {@code now} against what was told, both by {@link Alerts#key}. */
+    /** Returns the difference between {@code now} and the delivered alerts, both keyed by {@link Alerts#key}. */
     static AlertNews since(Map<String, JsonObject> told, Map<String, JsonObject> now) {
         Map<String, JsonObject> raised = new HashMap<>(now);
         raised.keySet().removeAll(told.keySet());
@@ -44,7 +44,7 @@ record AlertNews(List<JsonObject> raised, List<JsonObject> over) {
         return String.join(", ", parts);
     }
 
-    /** One line for each. */
+    /** Returns one line per alert. */
     String text() {
         StringBuilder text = new StringBuilder();
         raised.forEach(alert -> text.append(alert.getString("severity"))
@@ -56,7 +56,7 @@ record AlertNews(List<JsonObject> raised, List<JsonObject> over) {
         return text.toString();
     }
 
-    /** In the form of Alertmanager's webhooks, version 4, with the {@code text} that chats show. */
+    /** Returns the Alertmanager webhook payload, version 4, with a {@code text} field for chat services. */
     JsonObject toJson(String clusterId) {
         JsonArray alerts = new JsonArray();
         raised.forEach(alert -> alerts.add(toJson(alert, "firing", clusterId)));

@@ -2,15 +2,15 @@ package io.millrace.http.alert;
 
 import io.vertx.core.Future;
 
-/** Somebody outside who is told of alerts. */
+/** An external receiver of alert notifications. */
 interface AlertReceiver {
-    /** Fails when the news did not arrive; they are told again then. */
+    /** Sends a notification. Fails if it was not delivered, in which case it is retried. */
     Future<Void> tell(AlertNews news, String clusterId);
 
-    /** Ends its connections; nothing is told any more. */
+    /** Closes the receiver's connections. No more notifications are sent. */
     void close();
 
-    /** Who it is, for the log; without passwords. */
+    /** Identifies the receiver in logs, without passwords. */
     @Override
     String toString();
 }

@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 
-/** Alerts that stand, and which of them are muted. Thread-safe because it has no mutable state. */
+/** Lists and mutes active alerts. Thread-safe because it has no mutable state. */
 public final class AlertResource {
     private static final long MAX_HOURS = 24 * 366;
     private static final long HOUR_MS = 3_600_000;
@@ -37,10 +37,10 @@ public final class AlertResource {
     private final LongSupplier nowMs;
 
     /**
-     * A resource.
+     * Creates the resource.
      *
-     * @param configs refuses changes on a node that is read-only over HTTP
-     * @param nowMs wall clock
+     * @param configs rejects changes if the broker's HTTP API is read-only
+     * @param nowMs the wall clock
      */
     public AlertResource(AlertBoard board, AlertDelivery delivery, ConfigService configs, LongSupplier nowMs) {
         this.board = board;
@@ -66,7 +66,7 @@ public final class AlertResource {
                 ApiReply.json(new JsonObject().put("receivers", new JsonArray(delivery.named()))));
     }
 
-    /** Tells whoever is told of alerts that this is a test, and answers how that went. */
+    /** Sends a test notification to the receivers and returns the results. */
     private Future<ApiReply> test() {
         return delivery.tryOut().map(outcomes -> {
             if (outcomes.isEmpty()) {
@@ -81,7 +81,10 @@ public final class AlertResource {
         });
     }
 
-    /** The body {@code {"alert": "lag", "subject": "billing", "hours": 8}}: the subject is a group or a broker, no hours are for good. */
+    /**
+     * Expects a body such as {@code {"alert": "lag", "subject": "billing", "hours": 8}}. The subject is a group or a
+     * broker. Omitting the hours mutes permanently.
+     */
     private Future<ApiReply> mute(ApiRequest request) {
         JsonFields body = request.json();
         String kind = body.requiredText("alert");
@@ -103,7 +106,7 @@ public final class AlertResource {
                 .map(done -> ApiReply.json(new JsonObject().put("alert", kind).put("subject", subject)));
     }
 
-    /** Puts one entry in the place of those about the same alert, and of those that are over. */
+    /** Replaces the entries for the same alert, and drops expired entries. */
     private Future<Void> change(String kind, String subject, Optional<MutedAlerts.Mute> next) {
         List<ConfigOperation> operations = new ArrayList<>();
         String gone = String.join(
@@ -122,7 +125,7 @@ public final class AlertResource {
             return Future.succeededFuture();
         }
         AlterConfig.Target everybody = new AlterConfig.BrokerTarget(ClusterImage.CLUSTER_DEFAULT);
-        // One after the other, since a command names each key once.
+        // Sequentially, because a command can name each key only once.
         Future<Void> done = Future.succeededFuture();
         for (ConfigOperation operation : operations) {
             AlterConfig command = new AlterConfig(everybody, List.of(operation), false);

@@ -8,14 +8,15 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Alerts as nodes tell them to each other and to people: {@code alert}, {@code severity}, {@code message}, {@code since_ms} when it began,
- * {@code raised_ms} when it was worth an alert, and where they are known {@code group}, {@code broker}, {@code link}, and with
- * {@code waits_for} the brokers whose return would end it. Stateless.
+ * The JSON representation of alerts, for brokers and users. The fields are {@code alert}, {@code severity}, {@code
+ * message}, {@code since_ms} (when the condition began) and {@code raised_ms} (when the alert was raised). If known,
+ * there are also {@code group}, {@code broker}, {@code link} and {@code waits_for} (the brokers whose return would
+ * resolve it). Stateless.
  */
 final class Alerts {
     static final String CRITICAL = "critical";
     static final String WARNING = "warning";
-    /** What is as somebody configured it, and worth a look nevertheless. */
+    /** The severity of a configured state that nevertheless deserves attention. */
     static final String NOTICE = "notice";
 
     private static final String YOUNG = "young";
@@ -28,14 +29,14 @@ final class Alerts {
         return new JsonObject().put("alert", kind).put("severity", severity).put("message", message);
     }
 
-    /** With its times: it is young, and no alert yet, until it has lasted for {@code afterMs}. */
+    /** Adds the timestamps. The alert is pending ("young") until it has lasted for {@code afterMs}. */
     static JsonObject lasting(JsonObject alert, long ageMs, long afterMs, long nowMs) {
         long sinceMs = nowMs - ageMs;
         alert.put("since_ms", sinceMs).put("raised_ms", sinceMs + afterMs);
         return ageMs < afterMs ? alert.put(YOUNG, true) : alert;
     }
 
-    /** A few of the names, the users' own before those of internal topics, and how many more there are. */
+    /** Lists a few of the names, with internal topics last, and counts the rest. */
     static String some(List<String> names) {
         int more = names.size() - NAMED;
         return names.stream()
@@ -57,7 +58,7 @@ final class Alerts {
         return alert.getString("alert");
     }
 
-    /** The group or the broker that it is about; empty for one about the cluster. */
+    /** Returns the alert's group or broker, or an empty string for a cluster-wide alert. */
     static String subject(JsonObject alert) {
         return Optional.ofNullable(alert.getValue("group"))
                 .or(() -> Optional.ofNullable(alert.getValue("broker")))
@@ -65,7 +66,7 @@ final class Alerts {
                 .orElse("");
     }
 
-    /** What stays the same while it stands; its message does not. */
+    /** Returns the alert's identity, which is stable while it is active, unlike its message. */
     static String key(JsonObject alert) {
         return kind(alert) + ":" + subject(alert);
     }

@@ -18,8 +18,8 @@ import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 
 /**
- * What is wrong with nodes and partitions; what lasts no longer than a restart takes is marked as young. Looked at again and again by one
- * event loop; what it finds is published as an immutable list, so that everybody may read it.
+ * Detects broker and partition faults, and marks those no older than a restart as pending ("young"). One event loop
+ * runs the periodic check and publishes the result as an immutable list that any thread may read.
  */
 final class ClusterConditions {
     private static final String LEADERLESS = "leaderless";
@@ -31,25 +31,25 @@ final class ClusterConditions {
     private volatile List<JsonObject> found = List.of();
 
     /**
-     * Conditions.
+     * Creates the detector.
      *
-     * @param afterMs how long something may be so before it is worth an alert
-     * @param minInsyncReplicas {@code min.insync.replicas} of a topic
+     * @param afterMs how long a condition must last before an alert is raised
+     * @param minInsyncReplicas returns a topic's {@code min.insync.replicas}
      */
     ClusterConditions(long afterMs, ToIntFunction<TopicRegistration> minInsyncReplicas) {
         this.afterMs = afterMs;
         this.minInsyncReplicas = minInsyncReplicas;
     }
 
-    /** All of it, young or not. */
+    /** Returns all conditions, including pending ones. */
     List<JsonObject> found() {
         return found;
     }
 
     /**
-     * Partitions with the same fault, by state; each with the nodes that are away and would mend it.
+     * Partitions with the same fault, by state, each with the unavailable brokers whose return would fix it.
      *
-     * @param kind of the alert
+     * @param kind the alert name
      */
     private record Fault(String kind, String severity, Map<String, Collection<Integer>> partitions) {
         Fault(String kind, String severity) {
@@ -161,7 +161,7 @@ final class ClusterConditions {
         return waitsFor.isEmpty() ? alert : alert.put("waits_for", new JsonArray(List.copyOf(waitsFor)));
     }
 
-    /** Who has what is missing; without that, nothing but time or a loss of records helps. */
+    /** Names the brokers that hold the missing data. Without them, the only options are to wait or to lose records. */
     private static String lastCopies(Set<Integer> nodes) {
         return nodes.isEmpty()
                 ? ""

@@ -6,8 +6,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Alerts of brokers that cannot be asked any more. A full disk is no better because its broker was stopped; a group gets another coordinator,
- * which needs a while to find the same again. Thread-safe because what it remembers is.
+ * Retains the last known alerts of unreachable brokers. Stopping a broker does not resolve its full disk, and a group's
+ * new coordinator needs time to detect the same condition. Thread-safe because its state is.
  */
 final class LastWords {
     /** More than a new coordinator needs to raise an alert. */
@@ -16,11 +16,11 @@ final class LastWords {
     private final LastingStates silence = new LastingStates();
 
     /**
-     * All that stands, with what silent brokers said last.
+     * Returns the active alerts plus the last known alerts of unresponsive brokers.
      *
-     * @param told what somebody knows of, by {@link Alerts#key}
-     * @param now what was found, in the same way
-     * @param silent brokers of the cluster that did not answer
+     * @param told the alerts already delivered, by {@link Alerts#key}
+     * @param now the current alerts, with the same keys
+     * @param silent the brokers that did not respond
      */
     Map<String, JsonObject> added(
             Map<String, JsonObject> told, Map<String, JsonObject> now, Collection<Integer> silent, long nowNanos) {

@@ -5,17 +5,20 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Since when things have been as they are. Thread-safe because the map is concurrent; grows with what is observed at once. */
+/**
+ * Tracks how long conditions have lasted. Thread-safe because the map is concurrent; its size is the number of
+ * simultaneous conditions.
+ */
 final class LastingStates {
     private final Map<String, Long> sinceNanos = new ConcurrentHashMap<>();
 
-    /** Takes in all that is so now; whatever is not among it begins anew the next time. */
+    /** Records the current conditions and resets the age of all others. */
     void observe(Collection<String> now, long nowNanos) {
         sinceNanos.keySet().retainAll(new HashSet<>(now));
         now.forEach(each -> sinceNanos.putIfAbsent(each, nowNanos));
     }
 
-    /** How long it has been so; 0 for what is new or not so. */
+    /** Returns how long a condition has lasted, or 0 if it is new or absent. */
     long ageMs(String what, long nowNanos) {
         return (nowNanos - sinceNanos.getOrDefault(what, nowNanos)) / 1_000_000;
     }

@@ -12,7 +12,7 @@ import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** Sends news by mail. Thread-safe because its client is. */
+/** Sends alert notifications by email. Thread-safe because its client is. */
 final class Mailbox implements AlertReceiver {
     private static final int SUBMISSION_PORT = 587;
     private static final int TLS_PORT = 465;
@@ -24,10 +24,10 @@ final class Mailbox implements AlertReceiver {
     private final List<String> to;
 
     /**
-     * A mailbox.
+     * Creates the receiver.
      *
-     * @param server such as {@code smtp://user:password@mail.example.org:587}
-     * @throws IllegalArgumentException when that names no server
+     * @param server a URL such as {@code smtp://user:password@mail.example.org:587}
+     * @throws IllegalArgumentException if the URL names no server
      */
     Mailbox(Vertx vertx, String server, String from, List<String> to) {
         MailConfig config = config(server);
@@ -54,7 +54,7 @@ final class Mailbox implements AlertReceiver {
         if (login != null) {
             int colon = login.indexOf(':');
             config.setLogin(LoginOption.REQUIRED)
-                    // A password goes nowhere without TLS.
+                    // Never send a password without TLS.
                     .setStarttls(tls ? StartTLSOptions.DISABLED : StartTLSOptions.REQUIRED)
                     .setUsername(decoded(colon < 0 ? login : login.substring(0, colon)))
                     .setPassword(decoded(colon < 0 ? "" : login.substring(colon + 1)));

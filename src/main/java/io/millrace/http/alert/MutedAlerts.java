@@ -9,10 +9,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Alerts that somebody knows of and wants to hear no more, for a while or for good. Immutable.
+ * Alerts that an operator has muted, temporarily or permanently. Immutable.
  *
- * <p>They are kept in {@code alert.muted}, so that every node knows them: {@code kind:subject}, and {@code @} with the wall-clock time in
- * milliseconds at which it ends. The subject is encoded as in an address, because names of groups may hold anything.
+ * <p>They are stored in {@code alert.muted}, so that every broker has them. An entry is {@code kind:subject}, followed
+ * by {@code @} and the wall-clock expiry in milliseconds if there is one. The subject is URL-encoded because group
+ * names may contain any character.
  */
 record MutedAlerts(List<Mute> mutes) {
     static final String KEY = "alert.muted";
@@ -21,7 +22,7 @@ record MutedAlerts(List<Mute> mutes) {
         mutes = List.copyOf(mutes);
     }
 
-    /** One alert, as {@link Alerts#key} names it, and until when. Immutable. */
+    /** One muted alert, identified as in {@link Alerts#key}, and the expiry. Immutable. */
     record Mute(String kind, String subject, Optional<Long> untilMs) {
         boolean isOver(long nowMs) {
             return untilMs.filter(until -> until <= nowMs).isPresent();
@@ -45,7 +46,7 @@ record MutedAlerts(List<Mute> mutes) {
                         URLDecoder.decode(subject, StandardCharsets.UTF_8),
                         at < 0 ? Optional.empty() : Optional.of(Long.valueOf(text.substring(at + 1)))));
             } catch (IllegalArgumentException notOurs) {
-                return Optional.empty(); // Typed by hand; it mutes nothing.
+                return Optional.empty(); // A malformed, hand-written entry mutes nothing.
             }
         }
     }
@@ -56,7 +57,7 @@ record MutedAlerts(List<Mute> mutes) {
         return new MutedAlerts(mutes);
     }
 
-    /** What mutes an alert now, if anything does. */
+    /** Returns the entry that currently mutes an alert, if any. */
     Optional<Mute> of(JsonObject alert, long nowMs) {
         return mutes.stream()
                 .filter(mute -> mute.kind().equals(Alerts.kind(alert)))

@@ -29,17 +29,17 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * What is wrong on this node alone: its disks, the groups and tables that it coordinates, its mirrors, and what its health says beside that.
- * Thread-safe because what it remembers is.
+ * Detects alerts local to this broker: its disks, the groups and tables it coordinates, its mirrors and its remaining
+ * health checks. Thread-safe because its state is.
  */
 public final class NodeFindings {
     private static final double HOUR_MS = 3_600_000;
     private static final double SOON_HOURS = 24;
     private static final long MB = 1 << 20;
     private static final double LITTLE_LEFT = 0.05;
-    /** What health says that is an alert by itself here, or one of the whole cluster. */
+    /** Health checks that are already covered by a dedicated local or cluster-wide alert. */
     private static final List<String> TOLD_OTHERWISE = List.of("log dir", "registration");
-    /** What does not make a node unwell, and whoever runs it should know of, by the names that health has for it. */
+    /** Health checks that pass but raise a notice, and the name of the alert. */
     private static final Map<String, String> NOTICES =
             Map.of("login", "open_to_clients", "cluster", "open_to_nodes", "issuer", "issuer_trouble");
     /** Health checks that pass but raise a warning, and the name of the alert. */
@@ -61,10 +61,11 @@ public final class NodeFindings {
     private final LastingStates lasting = new LastingStates();
 
     /**
-     * Findings.
+     * Creates the detector.
      *
-     * @param storeTrouble what is wrong with the object store for so many ms at least, by the names of alerts
-     * @param nowMs wall clock
+     * @param storeTrouble returns the remote storage errors that have lasted at least the given milliseconds, by alert
+     *     name
+     * @param nowMs the wall clock
      */
     public NodeFindings(
             GroupInsight groups,
@@ -93,9 +94,10 @@ public final class NodeFindings {
     }
 
     /**
-     * All that is so now, each with its time. To be looked at every so often, or the times are those of whoever asked first.
+     * Returns the current conditions with their timestamps. Must be called periodically, or conditions are dated from
+     * the first request that sees them.
      *
-     * @param afterMs how long the node may be unwell before that is worth an alert
+     * @param afterMs how long the broker may be unhealthy before an alert is raised
      */
     Future<JsonArray> look(long afterMs) {
         return logDirs.describe().map(directories -> {
@@ -138,7 +140,7 @@ public final class NodeFindings {
         });
     }
 
-    /** What stays the same while it is so. */
+    /** Returns an identity that is stable while the condition lasts. */
     private static String name(JsonObject alert) {
         return Alerts.kind(alert) + " " + alert.getString("path", "") + " " + alert.getString("link", "") + " "
                 + alert.getString("table", "");
@@ -160,7 +162,7 @@ public final class NodeFindings {
         return found;
     }
 
-    /** Where other replicas are in sync it is mended before it is old enough for an alert. */
+    /** If other replicas are in sync, corruption is repaired before the alert is raised. */
     private Optional<JsonObject> ofDamage() {
         SortedMap<String, String> damaged = replicas.damaged();
         if (damaged.isEmpty()) {

@@ -7,7 +7,7 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.RequestOptions;
 import java.net.URI;
 
-/** Posts news to an address. Thread-safe because its client is. */
+/** Posts alert notifications to a URL. Thread-safe because its client is. */
 final class Webhook implements AlertReceiver {
     private static final long TIMEOUT_MS = 10_000;
 
@@ -15,9 +15,9 @@ final class Webhook implements AlertReceiver {
     private final URI address;
 
     /**
-     * A webhook.
+     * Creates the receiver.
      *
-     * @throws IllegalArgumentException when the address is none
+     * @throws IllegalArgumentException if the URL is invalid
      */
     Webhook(Vertx vertx, String address) {
         this.address = URI.create(address.strip());
@@ -47,7 +47,7 @@ final class Webhook implements AlertReceiver {
         client.close();
     }
 
-    /** Without path and query: there are the secrets of chats. */
+    /** Omits the path and query, in which chat services put their secrets. */
     @Override
     public String toString() {
         return "the webhook at " + address.getHost();

@@ -1,7 +1,7 @@
 /**
- * Alerts: what somebody should do something about, gathered from all nodes, muted where people know of it, and delivered to a webhook
- * and by mail. May depend on the {@code http} packages but the server, on service, cluster, coordinator, config, tables,
- * security.access and common.
+ * Alerts: collects conditions that need operator action from all brokers, supports muting, and sends notifications by
+ * webhook and email. May depend on the {@code http} packages but the server, on service, cluster, coordinator, config,
+ * tables, security.access and common.
  */
 @NullMarked
 package io.millrace.http.alert;

@@ -9,11 +9,11 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * What somebody wants over HTTP, as far as the address tells. Immutable.
+ * The action that an HTTP request attempts, as determined from its method, path and query. Immutable.
  *
- * @param route as OpenAPI writes it
- * @param changes whether it changes anything
- * @param rights that it needs
+ * @param route the path in OpenAPI syntax
+ * @param changes whether the request modifies state
+ * @param rights the permissions it requires
  */
 record Asked(
         String method,
@@ -32,13 +32,13 @@ record Asked(
             "/admin/cluster",
             "/admin/alerts");
 
-    /** Before a body is read: whatever is no question counts as a change. */
+    /** Used before the body is read. Any request that is not read-only counts as a change. */
     static Asked of(Endpoint endpoint, Map<String, String> path, Map<String, String> query, List<Right> rights) {
         String method = endpoint.method().name();
         return new Asked(method, endpoint.path(), path, query, !method.equals("GET"), rights);
     }
 
-    /** Method and route. */
+    /** Returns the method and route. */
     String name() {
         return method + " " + route;
     }
@@ -58,7 +58,7 @@ record Asked(
         return OF_THE_CLUSTER.stream().anyMatch(route::startsWith) ? AuditKind.ADMIN : AuditKind.MANAGEMENT;
     }
 
-    /** What the path names that no right is about, such as a user; empty where there is nothing. */
+    /** Returns a path target that no permission covers, such as a user. Empty if there is none. */
     Map.Entry<String, String> subject() {
         return Stream.of("user", "role", "broker", "subject", "context")
                 .filter(path::containsKey)

@@ -27,7 +27,7 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Notes requests over HTTP in the audit trail. Thread-safe because it is immutable. */
+/** Records HTTP requests in the audit log. Thread-safe because it is immutable. */
 public final class HttpAudit {
     private static final Logger log = LoggerFactory.getLogger(HttpAudit.class);
     private static final int FIRST_ERROR = 400;
@@ -41,7 +41,7 @@ public final class HttpAudit {
         this.trail = trail;
     }
 
-    /** Who sent a request, and how it came. */
+    /** Returns the caller and its connection details. */
     public static AuditedCaller who(HttpServerRequest request, Caller caller) {
         String program = request.getHeader("User-Agent");
         return new AuditedCaller(
@@ -49,25 +49,25 @@ public final class HttpAudit {
     }
 
     /**
-     * Notes the end of a login.
+     * Records the result of an authentication attempt.
      *
-     * @param user empty where nobody knows who it was
-     * @param how it was tried, such as {@code PASSWORD}
+     * @param user empty if unknown
+     * @param how the mechanism, such as {@code PASSWORD}
      */
     public void login(HttpServerRequest request, String user, String how, boolean accepted) {
         login(request, user, how, accepted ? "" : "invalid username or password");
     }
 
     /**
-     * The same with the reason.
+     * Records the result of an authentication attempt with the failure reason.
      *
-     * @param refusal empty for whoever was let in
+     * @param refusal empty on success
      */
     public void login(HttpServerRequest request, String user, String how, String refusal) {
         trail.noteLogin(who(request, caller(request, user)), how, refusal);
     }
 
-    /** Notes that somebody logs out. */
+    /** Records a logout. */
     public void logout(HttpServerRequest request, String user) {
         trail.noteLogout(who(request, caller(request, user)));
     }
@@ -76,14 +76,14 @@ public final class HttpAudit {
         return new Caller("User:" + user, request.remoteAddress().hostAddress());
     }
 
-    /** Why a request may not be done now that changes something; empty when it may. */
+    /** Returns why a modifying request cannot proceed now, or empty if it can. */
     public Optional<Problem> obstacle(Route route, Map<String, String> path, Map<String, String> query) {
         return trail.obstacle()
                 .filter(reason -> asked(route, path, query).kind().isChange())
                 .map(reason -> new Problem(ProblemCode.READ_ONLY, reason));
     }
 
-    /** Notes what comes of a request, and hands the answer on. */
+    /** Records the outcome of a request and passes the response through. */
     public Future<ApiReply> watch(AuditedCaller who, Route route, ApiRequest request, Future<ApiReply> answer) {
         if (!trail.isOn()) {
             return answer;
@@ -113,7 +113,7 @@ public final class HttpAudit {
             String requestId = request.header("x-request-id");
             (people.isEmpty() ? RouteDeeds.of(asked, body, answer, ending) : people)
                     .forEach(deed -> trail.note(who, deed, requestId));
-        } catch (RuntimeException bug) { // The client gets its answer nevertheless.
+        } catch (RuntimeException bug) { // The client still gets its response.
             log.error("Failed to record an audit event for {}", asked.name(), bug);
         }
     }
@@ -122,9 +122,7 @@ public final class HttpAudit {
         deeds.forEach(deed -> trail.note(who, deed, ""));
     }
 
-    /**
-     * Notes a request that is refused before its body is read. What may not be seen is not found.
-     */
+    /** Records a request that is rejected before its body is read. Hidden resources are rejected as not found. */
     public void refused(
             AuditedCaller who,
             Endpoint endpoint,
@@ -145,9 +143,9 @@ public final class HttpAudit {
     }
 
     /**
-     * Notes that a stream begins.
+     * Records the start of a stream.
      *
-     * @param granted rights that it needed beside those that its address tells
+     * @param granted the permissions it needed in addition to those of its path and query
      */
     public void began(
             AuditedCaller who,

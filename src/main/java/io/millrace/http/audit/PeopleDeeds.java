@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/** Makes deeds of changes of users, access rules and roles. Confined to one request. */
+/** Builds audit events for changes to users, ACLs and roles. Confined to one request. */
 final class PeopleDeeds {
     private final Asked asked;
     private final Ending ending;
@@ -26,10 +26,10 @@ final class PeopleDeeds {
     }
 
     /**
-     * One deed for each user or rule that a request changed, or was to change.
+     * Builds one event for each user or ACL that a request changed or tried to change.
      *
-     * @param reply empty when it was refused
-     * @return nothing for other requests
+     * @param reply empty if the request was rejected
+     * @return an empty list for other requests
      */
     static List<Deed> of(Asked asked, JsonObject body, JsonObject reply, Ending ending) {
         PeopleDeeds people = new PeopleDeeds(asked, ending);

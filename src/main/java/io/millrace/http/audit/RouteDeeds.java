@@ -19,9 +19,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Makes deeds of requests that any route may have. Stateless. */
+/** Builds audit events for requests to any route. Stateless. */
 final class RouteDeeds {
-    /** The one change whose body alone names what it is about. */
+    /** The only change whose target is named only in the body. */
     private static final String NEW_TOPIC = "POST /admin/topics";
 
     private static final String QUOTAS = "PATCH /admin/quotas";
@@ -29,9 +29,9 @@ final class RouteDeeds {
     private RouteDeeds() {}
 
     /**
-     * One deed for each thing that a request was about.
+     * Builds one event for each resource that a request targeted.
      *
-     * @param reply empty when it was refused
+     * @param reply empty if the request was rejected
      */
     static List<Deed> of(Asked asked, JsonObject body, JsonObject reply, Ending ending) {
         if (asked.name().equals(QUOTAS)) {
@@ -48,12 +48,12 @@ final class RouteDeeds {
                 .toList();
     }
 
-    /** Whose it was, in the words that events of Kafka's API have, and what it became. */
+    /** Records the quota entity, in the same notation as events of the Kafka API, and the new values. */
     private static Deed quota(Asked asked, JsonObject body, JsonObject reply, Ending ending) {
         AuditedApi api = new AuditedApi(
                 asked.kind(), Activity.UPDATED, QUOTAS, Operation.ALTER_CONFIGS, ResourceKind.CLUSTER, "quota");
         Set<String> changed = object(body, "quotas").fieldNames();
-        // As they are kept: the body may have units.
+        // Prefer the stored values, because the request may use units.
         JsonObject after = reply.containsKey("quotas") ? object(reply, "quotas") : object(body, "quotas");
         JsonObject before = object(reply, "before");
         return new Deed(
@@ -75,7 +75,7 @@ final class RouteDeeds {
         return from.getValue(field) instanceof JsonObject object ? object : new JsonObject();
     }
 
-    /** Values that a change of settings took the place of, as far as its answer tells them. */
+    /** Returns the values that a config change replaced, if its response includes them. */
     private static String before(Asked asked, JsonObject reply) {
         if (!(reply.getValue("changes") instanceof JsonArray changes)) {
             return "";
@@ -118,7 +118,7 @@ final class RouteDeeds {
         return creates ? Activity.CREATED : Activity.UPDATED;
     }
 
-    /** What of a body tells more than the address, and no secret. */
+    /** Returns the non-secret parts of a body that add information to the path. */
     private static String detail(Asked asked, JsonObject body) {
         if (body.getValue("configs") instanceof JsonObject configs) {
             boolean ofTopic = asked.path().containsKey("topic");
@@ -143,7 +143,7 @@ final class RouteDeeds {
                 .collect(Collectors.joining(", "));
     }
 
-    /** Such as {@code orders-0=[1, 2]}, where it is to be. */
+    /** Formats a target assignment, such as {@code orders-0=[1, 2]}. */
     private static String partition(JsonObject partition) {
         String name = partition.getValue("topic") + "-" + partition.getValue("partition");
         return partition.getValue("replicas") instanceof JsonArray replicas ? name + "=" + replicas.getList() : name;

@@ -1,6 +1,6 @@
 /**
- * Tells the audit trail what requests over HTTP were about: by their route, and by the names in their bodies. Takes nothing of records,
- * passwords and filters. May use audit, common, config.key, http, http.access and security.access.
+ * Builds audit events for HTTP requests from their routes and the names in their bodies. Records, passwords and filters
+ * are never included. May use audit, common, config.key, http, http.access and security.access.
  */
 @NullMarked
 package io.millrace.http.audit;

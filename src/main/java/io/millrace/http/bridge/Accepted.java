@@ -11,13 +11,13 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.Set;
 
-/** What a reader of records asks for besides the records. Stateless. */
+/** Parses the options of a read request: record format and isolation level. Stateless. */
 public final class Accepted {
     private static final Set<String> ANY = Set.of("*/*", "application/*", ApiReply.JSON, MediaTypes.KAFKA_V2);
 
     private Accepted() {}
 
-    /** The format that the client accepts; JSON when it accepts anything. */
+    /** Returns the format that the client accepts, or JSON if it accepts any. */
     static EmbeddedFormat format(ApiRequest request) {
         String header = request.header("accept");
         if (header.isEmpty()) {
@@ -39,7 +39,7 @@ public final class Accepted {
                 "Records cannot be returned as '" + header + "'. Use " + EmbeddedFormat.mediaTypes() + ".");
     }
 
-    /** Whether a client takes records in this format. */
+    /** Returns whether the client accepts records in this format. */
     public static boolean allows(ApiRequest request, EmbeddedFormat format) {
         String header = request.header("accept");
         return header.isEmpty()
@@ -48,7 +48,7 @@ public final class Accepted {
                         .anyMatch(accepted -> ANY.contains(accepted) || accepted.equals(format.mediaType()));
     }
 
-    /** The isolation level by Kafka's name; read_uncommitted when none is given. */
+    /** Parses a Kafka isolation level name. The default is read_uncommitted. */
     public static FetchIsolation isolation(Optional<String> name) {
         return switch (name.orElse("read_uncommitted")) {
             case "read_uncommitted" -> FetchIsolation.HIGH_WATERMARK;

@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Changes of configs as JSON says them: a value sets a key, null takes it back; times and sizes may have units. Stateless. */
+/**
+ * Parses config changes from JSON: a value sets a key and null deletes it. Durations and sizes may have units.
+ * Stateless.
+ */
 public final class ConfigChanges {
     private ConfigChanges() {}
 

@@ -15,10 +15,10 @@ import io.vertx.core.json.JsonObject;
 import java.util.List;
 
 /**
- * What became of records that were produced, one after the other. Stateless.
+ * Renders the per-record results of a produce request, in order. Stateless.
  *
- * <p>A record that is nowhere has an {@code error_code} and a {@code message}, as in the Strimzi bridge; Confluent's proxy calls it
- * {@code error}, and writes the fields that do not apply as null.
+ * <p>A failed record has an {@code error_code} and a {@code message}, as in the Strimzi bridge. Confluent's REST proxy
+ * calls the latter {@code error}, and writes inapplicable fields as null.
  */
 final class ProduceReply {
     private ProduceReply() {}
@@ -46,7 +46,10 @@ final class ProduceReply {
         return ApiReply.of(200, MediaTypes.KAFKA_V2, body.toBuffer());
     }
 
-    /** What the bridge passes on from its producer, which waits for partitions to appear. Nothing waits here: the metadata are at hand. */
+    /**
+     * Returns the error that the bridge relays from its producer, which waits for the partition to appear. The broker
+     * has the metadata and does not wait.
+     */
     private static String notThere(TopicRegistration topic, int partition) {
         return "Partition " + partition + " of topic " + topic.name() + " with partition count "
                 + topic.partitions().size() + " is not present in metadata after 10000 ms.";

@@ -36,7 +36,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Takes records for a topic or a partition of it. Thread-safe because it has no mutable state. */
+/** Produces records to a topic or one of its partitions. Thread-safe because it has no mutable state. */
 public final class ProduceResource {
     private static final Logger log = LoggerFactory.getLogger(ProduceResource.class);
 
@@ -114,7 +114,7 @@ public final class ProduceResource {
         return new IncomingRecord(partition, record.timestampMs(), record.key(), record.value(), record.headers());
     }
 
-    /** Nobody waits for these outcomes, so the log is the only one to hear of refusals. */
+    /** No client waits for these outcomes, so errors can only be logged. */
     private static void logRefusals(TopicRegistration topic, List<Outcome<Placed>> outcomes) {
         outcomes.stream()
                 .filter(Outcome.Refused.class::isInstance)

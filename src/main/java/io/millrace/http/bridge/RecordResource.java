@@ -30,7 +30,8 @@ import io.vertx.core.Future;
 import java.util.List;
 
 /**
- * Reads records of one partition from an offset or a time on, without a consumer. Thread-safe because it has no mutable state.
+ * Reads records from one partition, starting at an offset or a timestamp, without a consumer. Thread-safe because it
+ * has no mutable state.
  */
 public final class RecordResource {
     private static final int DEFAULT_MAX_BYTES = 1 << 20;
@@ -112,7 +113,7 @@ public final class RecordResource {
         RecordArray records = new RecordArray(format, maxBytes);
         try {
             unpacking.forEach(record -> records.add(reading.read(record)));
-        } catch (SchemaNeeded needed) { // What is there is an answer; the next one begins with this record.
+        } catch (SchemaNeeded needed) { // Return the records read so far. The next request starts at this record.
             if (records.count() == 0) {
                 throw needed;
             }

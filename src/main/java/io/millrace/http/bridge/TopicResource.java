@@ -36,7 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 
-/** Topics, their partitions and offsets, and the brokers; creation of topics. Thread-safe because it has no mutable state. */
+/** Serves topics, partitions, offsets and brokers, and creates topics. Thread-safe because it has no mutable state. */
 public final class TopicResource {
     private static final int CREATED = 201;
 
@@ -48,9 +48,9 @@ public final class TopicResource {
     private final String version;
 
     /**
-     * A resource.
+     * Creates the resource.
      *
-     * @param version of this program, for people
+     * @param version the human-readable broker version
      */
     public TopicResource(
             ClusterView cluster, TopicService topics, ConfigService configs, RoutedOffsets offsets, String version) {
@@ -160,7 +160,7 @@ public final class TopicResource {
         });
     }
 
-    /** In the media type of both REST proxies, unless a client asks for plain JSON. */
+    /** Uses the media type of both REST proxies unless the client requests plain JSON. */
     private static Future<ApiReply> reply(ApiRequest request, Buffer json) {
         boolean plain = MediaTypes.isNamed(request.header("accept"), ApiReply.JSON);
         return Future.succeededFuture(ApiReply.of(200, plain ? ApiReply.JSON : MediaTypes.KAFKA_V2, json));

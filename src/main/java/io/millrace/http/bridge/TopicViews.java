@@ -11,7 +11,7 @@ import io.millrace.http.Rights;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 
-/** Topics and partitions as requests name them and replies show them. Stateless but for the view of the cluster. */
+/** Resolves the topics and partitions in requests, and renders them as JSON. Its only state is the cluster view. */
 public final class TopicViews {
     private final ClusterView cluster;
 
@@ -19,7 +19,7 @@ public final class TopicViews {
         this.cluster = cluster;
     }
 
-    /** What there is for who sent a request. */
+    /** Returns the metadata visible to the caller. */
     public ClusterImage image(ApiRequest request) {
         return cluster.image().seenBy(request.rights().access());
     }
@@ -29,7 +29,7 @@ public final class TopicViews {
         return topic(request.pathParameter("topic"), request.rights());
     }
 
-    /** The topic of a name, which must be there for the caller. */
+    /** Returns the named topic, which must exist and be visible to the caller. */
     public TopicRegistration topic(String name, Rights rights) {
         return cluster.image()
                 .seenBy(rights.access())

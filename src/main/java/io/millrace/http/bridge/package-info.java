@@ -1,6 +1,6 @@
 /**
- * The HTTP API for programs, as the REST proxies for Kafka have it: topics, records, consumers, for clients of the Strimzi Kafka
- * Bridge and of Confluent's REST proxy v2. May depend on the other {@code http} packages but the server, on service, cluster,
+ * The REST proxy API for topics, records and consumers, compatible with clients of the Strimzi Kafka Bridge and
+ * Confluent's REST proxy v2. May depend on the other {@code http} packages but the server, on service, cluster,
  * coordinator.group, record, config, security.access and common.
  */
 @NullMarked

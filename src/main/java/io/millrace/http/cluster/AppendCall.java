@@ -11,15 +11,15 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 
-/** A produce to partitions that another node leads. Immutable. */
+/** A produce request for partitions led by another broker. Immutable. */
 record AppendCall(short acks, int timeoutMs, List<AppendCommand> commands) {
-    /** For clients of HTTP. */
+    /** For HTTP clients. */
     static final PeerRequest<AppendCall, List<Outcome<AppendReply>>> KIND = kind("http-append");
 
-    /** For what nodes write by themselves, also where nobody may write over HTTP. */
+    /** For internal writes, which are allowed even if the HTTP API is read-only. */
     static final PeerRequest<AppendCall, List<Outcome<AppendReply>>> OF_NODES = kind("node-append");
 
-    /** For the audit trail, whose topic is closed to all others. */
+    /** For the audit log, whose topic rejects all other writers. */
     static final PeerRequest<AppendCall, List<Outcome<AppendReply>>> OF_AUDIT = kind("audit-append");
 
     private static PeerRequest<AppendCall, List<Outcome<AppendReply>>> kind(String name) {

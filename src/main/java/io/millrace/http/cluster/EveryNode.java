@@ -17,7 +17,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Has every node answer a question about itself, and puts the answers together. Thread-safe because it has no state of its own.
+ * Sends a request to every broker and merges the responses (scatter-gather). Thread-safe because it has no state of its
+ * own.
  */
 public final class EveryNode {
     private static final int OK = 200;
@@ -33,9 +34,9 @@ public final class EveryNode {
     }
 
     /**
-     * What the nodes said. Immutable.
+     * The merged responses. Immutable.
      *
-     * @param unanswered nodes that said nothing, or refused
+     * @param unanswered the brokers that did not respond or returned an error
      */
     public record Answers(List<JsonObject> found, List<Integer> unanswered) {
         public Answers {
@@ -58,24 +59,24 @@ public final class EveryNode {
                             .toList());
         }
 
-        /** A reply with everything that was found under a name, and the nodes that are missing in it. */
+        /** Returns a response with all results in the named field, and the brokers that are missing from them. */
         public ApiReply reply(String name) {
             return ApiReply.json(
                     new JsonObject().put(name, new JsonArray(found)).put("unanswered", unanswered()));
         }
     }
 
-    /** Makes the own answer known to the other nodes: an array of objects. */
+    /** Registers a synchronous local handler, which returns an array of objects. */
     public void registerNow(String name, Function<ApiRequest, JsonArray> own) {
         register(name, request -> Future.succeededFuture(ApiReply.json(own.apply(request))));
     }
 
-    /** The same for an answer that takes its time. */
+    /** Registers an asynchronous local handler. */
     public void register(String name, ApiHandler own) {
         forwarded.register(name, own);
     }
 
-    /** Asks every node that can be reached. */
+    /** Queries every reachable broker. */
     public Future<Answers> ask(String name, ApiRequest request) {
         return ask(
                 name,
@@ -124,7 +125,7 @@ public final class EveryNode {
                 .flatMap(partition -> (partition.isr().isEmpty() ? partition.replicas() : partition.isr()).stream());
     }
 
-    /** Asks some nodes. */
+    /** Queries the given brokers. */
     public Future<Answers> ask(String name, ApiRequest request, List<Integer> nodes) {
         List<JsonObject> found = new ArrayList<>();
         List<Integer> unanswered = new ArrayList<>();

@@ -14,9 +14,9 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * A request for another node.
+ * An HTTP request forwarded to another broker.
  *
- * @param handler the name under which that node knows who answers it
+ * @param handler the name under which the handler is registered on that broker
  */
 record ForwardCall(String handler, ApiRequest request) {
     static final PeerRequest<ForwardCall, ApiReply> KIND =

@@ -21,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has whole requests answered by the node that has what they are about; any node takes them. Thread-safe because the map is
- * concurrent.
+ * Forwards HTTP requests to the broker that owns their target, so that any broker can accept them. Thread-safe because
+ * the map is concurrent.
  */
 public final class ForwardedRequests {
     private static final Logger log = LoggerFactory.getLogger(ForwardedRequests.class);
@@ -32,19 +32,19 @@ public final class ForwardedRequests {
     private final AccessControl access;
     private final Map<String, ApiHandler> handlers = new ConcurrentHashMap<>();
 
-    /** @param access says what those may do whose requests other nodes send on */
+    /** @param access authorizes the callers of requests forwarded by other brokers */
     public ForwardedRequests(PeerCalls peers, int nodeId, AccessControl access) {
         this.access = access;
         this.peers = peers;
         this.nodeId = nodeId;
     }
 
-    /** The node that this one is. */
+    /** Returns this broker's node ID. */
     public int nodeId() {
         return nodeId;
     }
 
-    /** Answers the other nodes. */
+    /** Starts serving requests from other brokers. */
     public Future<Void> serve() {
         return peers.serve(ForwardCall.KIND, call -> {
             ApiHandler handler = handlers.get(call.handler());
@@ -57,7 +57,7 @@ public final class ForwardedRequests {
         });
     }
 
-    /** What nodes ask by themselves names no caller. */
+    /** Internal requests have no caller. */
     private ApiRequest ofSender(ApiRequest request) {
         Caller caller = CallerHeaders.read(request);
         return caller.principal().isEmpty() ? request : request.by(Rights.of(caller, access));
@@ -77,10 +77,10 @@ public final class ForwardedRequests {
     }
 
     /**
-     * A handler that has its requests answered by the node that {@code owner} names.
+     * Returns a handler that forwards each request to the broker that {@code owner} selects.
      *
-     * @param name of the handler, the same on every node
-     * @param timeoutMs how long the other node may take
+     * @param name the handler name, which is the same on every broker
+     * @param timeoutMs the timeout for the other broker's response
      */
     public ApiHandler byOwner(
             String name, Function<ApiRequest, Future<Integer>> owner, long timeoutMs, ApiHandler handler) {
@@ -89,7 +89,7 @@ public final class ForwardedRequests {
                 .compose(node -> node == nodeId ? handler.handle(request) : onNode(node, name, request, timeoutMs));
     }
 
-    /** Has one node answer a request, this one or another. */
+    /** Runs a request on the given broker, which may be this one. */
     public Future<ApiReply> onNode(int node, String name, ApiRequest request, long timeoutMs) {
         ApiHandler own = handlers.get(name);
         if (node == nodeId && own != null) {
@@ -99,7 +99,7 @@ public final class ForwardedRequests {
                 .map(Problems::valueOf);
     }
 
-    /** Registers a handler that other nodes may ask for by name. */
+    /** Registers a handler that other brokers can call by name. */
     public void register(String name, ApiHandler handler) {
         handlers.put(name, handler);
     }

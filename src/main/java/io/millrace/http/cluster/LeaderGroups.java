@@ -14,8 +14,8 @@ import java.util.TreeMap;
 import java.util.function.BiFunction;
 
 /**
- * Places in a request by the node that leads their partitions. Partitions that do not exist or have no leader are left to the own
- * node, which knows the sentence for it. Immutable once made.
+ * The indexes of a request's partitions, grouped by leader. Unknown and leaderless partitions are assigned to the local
+ * broker, which produces the error. Immutable once built.
  */
 record LeaderGroups(Map<Integer, List<Integer>> indexesByNode) {
     static LeaderGroups of(ClusterImage image, int ownNodeId, List<Place> places) {
@@ -28,10 +28,10 @@ record LeaderGroups(Map<Integer, List<Integer>> indexesByNode) {
     }
 
     /**
-     * Asks every node for its part of a request.
+     * Sends each broker its part of a request.
      *
-     * @param question answers what stands at some indexes, in their order, by the node that leads it
-     * @return all answers in the order of the request
+     * @param question returns the results for the given indexes, in order, from the given leader
+     * @return all results in request order
      */
     <T> Future<List<T>> ask(BiFunction<Integer, List<Integer>, Future<List<T>>> question) {
         Map<List<Integer>, Future<List<T>>> parts = new LinkedHashMap<>();
@@ -48,7 +48,7 @@ record LeaderGroups(Map<Integer, List<Integer>> indexesByNode) {
         return List.copyOf(answers.values());
     }
 
-    /** A partition as a request names it. */
+    /** A partition named in a request. */
     record Place(TopicId topicId, String topic, int partition) {}
 
     static int leaderOf(ClusterImage image, int ownNodeId, Place place) {

@@ -10,7 +10,7 @@ import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
 
-/** A question about an offset of a partition that another node leads. Immutable. */
+/** An offset lookup for a partition led by another broker. Immutable. */
 record OffsetCall(PartitionRef partition, OffsetQuery query) {
     static final PeerRequest<OffsetCall, TimestampOffset> KIND =
             new PeerRequest<>("http-offset", 1, new QuestionCodec(), new AnswerCodec());

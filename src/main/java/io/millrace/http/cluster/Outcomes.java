@@ -5,11 +5,11 @@ import io.millrace.common.Refusal;
 import java.util.Collections;
 import java.util.List;
 
-/** Outcomes of calls about several things. Stateless. */
+/** Utilities for the outcomes of batch requests. Stateless. */
 final class Outcomes {
     private Outcomes() {}
 
-    /** The outcomes of a call, or its refusal for every part of it. */
+    /** Returns the per-item outcomes, or the request's error repeated for every item. */
     static <T> List<Outcome<T>> spread(Outcome<List<Outcome<T>>> outcome, int count) {
         if (outcome instanceof Outcome.Done<List<Outcome<T>>> done) {
             List<Outcome<T>> outcomes = done.value();

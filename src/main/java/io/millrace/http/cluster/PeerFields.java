@@ -12,9 +12,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Parts that several messages between nodes are made of. Stateless. */
+/** Codecs for fields that several inter-broker messages share. Stateless. */
 final class PeerFields {
-    /** More of anything than that is no message of ours. */
+    /** A larger count indicates an invalid message. */
     private static final int MAX_COUNT = 1_000_000;
 
     private static final int MAX_BYTES = 512 << 20;
@@ -118,7 +118,7 @@ final class PeerFields {
         };
     }
 
-    /** A newer node may know more reasons. */
+    /** A newer broker may send unknown reasons. */
     private static Refusal.Reason reason(String name) {
         for (Refusal.Reason reason : Refusal.Reason.values()) {
             if (reason.name().equals(name)) {

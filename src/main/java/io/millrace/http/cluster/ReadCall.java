@@ -13,11 +13,13 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 
-/** Reads of partitions that another node leads, and waiting for them: the question is a fetch. Stateless. */
+/**
+ * The inter-broker requests that read remote partitions and wait for their data. Both carry a fetch command. Stateless.
+ */
 final class ReadCall {
     static final PeerRequest<FetchCommand, List<Outcome<ReadPartition>>> KIND = new PeerRequest<>(
             "http-read", 1, new QuestionCodec(), PeerFields.listOf(PeerFields.outcomeOf(new AnswerCodec())));
-    /** How many bytes there are to read, once there are any or the time is over. */
+    /** Returns the number of readable bytes once there are any, or on timeout. */
     static final PeerRequest<FetchCommand, Integer> AWAIT =
             new PeerRequest<>("http-await", 1, new QuestionCodec(), new CountCodec());
 

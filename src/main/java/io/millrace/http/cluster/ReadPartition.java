@@ -5,9 +5,10 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
- * What a read found in one partition, in memory. Immutable by convention: nobody moves or writes the buffer.
+ * The in-memory result of reading one partition. Immutable by convention: the buffer's position and contents are never
+ * changed.
  *
- * @param batches whole batches; the first may begin before the offset that was asked for
+ * @param batches complete batches; the first may start before the requested offset
  */
 public record ReadPartition(
         long highWatermark,

@@ -8,11 +8,11 @@ import java.io.DataOutput;
 import java.io.IOException;
 import java.util.List;
 
-/** Has a share group work on records again whose partition another node leads. Immutable. */
+/** A request to redeliver records to a share group, for a partition led by another broker. Immutable. */
 record ReopenCall(String groupId, SharePlace place, List<Long> offsets, int times) {
     private static final PeerCodec<Long> NUMBER = new NumberCodec();
 
-    /** The answer is the first offset that is there. */
+    /** The response is the log start offset. */
     static final PeerRequest<ReopenCall, Long> KIND =
             new PeerRequest<>("http-share-reopen", 1, new QuestionCodec(), NUMBER);
 

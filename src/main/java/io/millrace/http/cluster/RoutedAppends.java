@@ -13,7 +13,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
-/** Appends to partitions wherever they are led. Thread-safe because it has no state of its own. */
+/** Routes appends to the partition leaders. Thread-safe because it has no state of its own. */
 public final class RoutedAppends {
     private static final int ANSWER_GRACE_MS = 1_000;
 
@@ -23,17 +23,17 @@ public final class RoutedAppends {
     private final int nodeId;
     private final PeerRequest<AppendCall, List<Outcome<AppendReply>>> kind;
 
-    /** For clients of HTTP. */
+    /** Creates an instance for HTTP clients. */
     public RoutedAppends(ProduceService own, ClusterView cluster, PeerCalls peers, int nodeId) {
         this(own, cluster, peers, nodeId, AppendCall.KIND);
     }
 
-    /** For what nodes write by themselves. */
+    /** Creates an instance for internal writes. */
     public static RoutedAppends ofNodes(ProduceService own, ClusterView cluster, PeerCalls peers, int nodeId) {
         return new RoutedAppends(own, cluster, peers, nodeId, AppendCall.OF_NODES);
     }
 
-    /** For the audit trail. */
+    /** Creates an instance for the audit log. */
     public static RoutedAppends ofAudit(ProduceService own, ClusterView cluster, PeerCalls peers, int nodeId) {
         return new RoutedAppends(own, cluster, peers, nodeId, AppendCall.OF_AUDIT);
     }
@@ -51,7 +51,7 @@ public final class RoutedAppends {
         this.nodeId = nodeId;
     }
 
-    /** Answers the other nodes. */
+    /** Starts serving requests from other brokers. */
     public Future<Void> serve() {
         return peers.serve(
                 kind,
@@ -59,7 +59,7 @@ public final class RoutedAppends {
                         .map(Outcome::done));
     }
 
-    /** Appends each command to its partition, outside of any transaction; outcomes in the order of the commands. */
+    /** Appends each command to its partition, non-transactionally. The outcomes are in command order. */
     public Future<List<Outcome<AppendReply>>> append(List<AppendCommand> commands, short acks, int timeoutMs) {
         LeaderGroups groups = LeaderGroups.of(
                 cluster.image(),

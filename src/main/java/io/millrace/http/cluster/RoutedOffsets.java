@@ -9,7 +9,7 @@ import io.millrace.service.data.OffsetService.OffsetQuery;
 import io.millrace.service.data.PartitionRef;
 import io.vertx.core.Future;
 
-/** Answers questions about offsets of partitions wherever they are led. Thread-safe because it has no state of its own. */
+/** Routes offset lookups to the partition leaders. Thread-safe because it has no state of its own. */
 public final class RoutedOffsets {
     private static final int TIMEOUT_MS = 10_000;
 
@@ -25,14 +25,14 @@ public final class RoutedOffsets {
         this.nodeId = nodeId;
     }
 
-    /** Answers the other nodes. */
+    /** Starts serving requests from other brokers. */
     public Future<Void> serve() {
         return peers.serve(
                 OffsetCall.KIND,
                 call -> own.find(call.partition(), call.query()).map(outcome -> outcome.map(found -> found)));
     }
 
-    /** The offset; -1 stands for "there is none". */
+    /** Returns the offset, or -1 if there is none. */
     public Future<Outcome<Long>> find(PartitionRef partition, OffsetQuery query) {
         Place place = new Place(partition.topicId(), partition.topic(), partition.partition());
         int leader = LeaderGroups.leaderOf(cluster.image(), nodeId, place);

@@ -20,14 +20,14 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * Reads partitions wherever they are led. Thread-safe because it has no state of its own.
+ * Routes reads to the partition leaders. Thread-safe because it has no state of its own.
  *
- * <p>A read takes what is there; who wants to wait for more waits first, which holds no records in memory. Over several nodes
- * that is done in short turns, because nobody can take the other questions back.
+ * <p>A read returns the available data immediately. Waiting for data is a separate step that holds no records in
+ * memory. A wait across several brokers is split into short rounds, because outstanding requests cannot be canceled.
  */
 public final class RoutedReads {
     private static final int TURN_MS = 200;
-    /** What a refusal counts as, for the read is to say why. */
+    /** The byte count for an error, so that the following read reports it. */
     private static final int REFUSED = 1;
 
     private static final int ANSWER_GRACE_MS = 2_000;
@@ -46,7 +46,7 @@ public final class RoutedReads {
         this.clock = clock;
     }
 
-    /** Answers the other nodes. */
+    /** Starts serving requests from other brokers. */
     public Future<Void> serve() {
         return Future.all(
                         peers.serve(ReadCall.KIND, command -> readHere(command).map(Outcome::done)),
@@ -56,9 +56,9 @@ public final class RoutedReads {
     }
 
     /**
-     * Waits until a read would find as much as the command wants at least, or would be refused, and no longer than the command says.
+     * Waits until a read would return the command's minimum bytes or fail, or until the command's maximum wait expires.
      *
-     * @return how many bytes a read would find, and as good as one where it would be refused; 0 when there is nothing to read
+     * @return the number of readable bytes, with an error counting as one byte; 0 if there is nothing to read
      */
     public Future<Integer> await(FetchCommand command) {
         return awaitInTurns(groups(command), command, clock.nowNanos() + command.maxWaitMs() * 1_000_000L);
@@ -73,7 +73,7 @@ public final class RoutedReads {
                         : awaitInTurns(groups, command, deadlineNanos));
     }
 
-    /** What the first node has that has something within a time. Those that wait still are not waited for. */
+    /** Returns the result of the first broker that has data within the wait time, without waiting for the others. */
     private Future<Integer> news(LeaderGroups groups, FetchCommand command, int waitMs) {
         Promise<Integer> heard = Promise.promise();
         List<Future<?>> calls = new ArrayList<>();
@@ -101,7 +101,7 @@ public final class RoutedReads {
                         outcomes.stream().mapToInt(RoutedReads::sizeBytes).sum());
     }
 
-    /** Closes what was found. */
+    /** Also closes the fetched data. */
     private static int sizeBytes(Outcome<FetchedPartition> outcome) {
         if (!(outcome instanceof Outcome.Done<FetchedPartition> done)) {
             return REFUSED;
@@ -111,16 +111,16 @@ public final class RoutedReads {
         }
     }
 
-    /** Reads what is there of each partition; one outcome for each read, in the same order. */
+    /** Reads the available data of each partition. Returns one outcome per read, in order. */
     public Future<List<Outcome<ReadPartition>>> read(FetchCommand command) {
         LeaderGroups groups = groups(command);
         return groups.ask((node, indexes) -> readOn(node, part(groups, command, indexes, 0)));
     }
 
-    /** Waits, reads, and makes an answer of what was found; takes memory only once there is something. */
+    /** Waits, reads and builds a response. Memory is reserved only once data is available. */
     public <T> Future<T> read(
             FetchCommand command, HttpMemory memory, Function<List<Outcome<ReadPartition>>, T> answer) {
-        return await(command) // The same records are there twice for a moment: as batches, and in the answer.
+        return await(command) // The records are briefly held twice: as batches and in the response.
                 .compose(bytes -> memory.during(2L * bytes, () -> read(command).map(answer)));
     }
 
@@ -152,7 +152,7 @@ public final class RoutedReads {
                 .map(outcomes -> outcomes.stream().map(RoutedReads::inMemory).toList());
     }
 
-    /** Copies what was found out of its file; closes the slice. */
+    /** Copies the fetched data from its file into memory and closes the slice. */
     private static Outcome<ReadPartition> inMemory(Outcome<FetchedPartition> outcome) {
         if (!(outcome instanceof Outcome.Done<FetchedPartition> done)) {
             return new Outcome.Refused<>(((Outcome.Refused<FetchedPartition>) outcome).refusal());

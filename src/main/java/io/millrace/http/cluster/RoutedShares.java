@@ -28,7 +28,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Share consumers of HTTP at the leaders of their partitions, wherever those are. Thread-safe because it has no state of its own. */
+/**
+ * Routes the requests of HTTP share consumers to the partition leaders. Thread-safe because it has no state of its own.
+ */
 public final class RoutedShares {
     private static final int ANSWER_GRACE_MS = 7_000;
     private static final int BATCH_SIZE = 500;
@@ -46,27 +48,27 @@ public final class RoutedShares {
     }
 
     /**
-     * What a consumer got and heard. Immutable.
+     * The result of a share fetch. Immutable.
      *
-     * @param lockMs how long what it got belongs to it
-     * @param acknowledged what became of its acknowledgements; no refusal means that they are kept
+     * @param lockMs the duration of the acquisition lock
+     * @param acknowledged the acknowledgement results; no error means that they were stored
      */
     public record Visited(
             int lockMs, Map<SharePlace, Optional<Refusal>> acknowledged, List<VisitedPartition> partitions) {}
 
     /**
-     * Records of one partition. Immutable by convention: nobody writes the buffer.
+     * The records of one partition. Immutable by convention: the buffer is never modified.
      *
-     * @param batches may hold more than was acquired
+     * @param batches may contain records that were not acquired
      */
     public record VisitedPartition(SharePlace place, ByteBuffer batches, List<AcquiredRun> acquired) {}
 
-    /** Exactly as many records as are wanted, and no more. */
+    /** Returns fetch options with a strict record limit. */
     public static ShareWishes wishes(int maxWaitMs, int maxBytes, int maxRecords) {
         return new ShareWishes(maxWaitMs, 1, maxBytes, maxRecords, BATCH_SIZE, true);
     }
 
-    /** Answers the other nodes. */
+    /** Starts serving requests from other brokers. */
     public Future<Void> serve() {
         Future<Void> reopening = peers.serve(
                 ReopenCall.KIND, call -> own.reopen(call.groupId(), call.place(), call.offsets(), call.times()));
@@ -83,12 +85,12 @@ public final class RoutedShares {
         return new Visited(0, Map.of(), List.of());
     }
 
-    /** How many nodes lead these partitions. */
+    /** Returns the number of brokers that lead these partitions. */
     public int leaders(List<SharePlace> places) {
         return byLeader(places).size();
     }
 
-    /** Does what a consumer says, and gets it records; with several leaders, each has its share of the wishes. */
+    /** Applies a consumer's acknowledgements and fetches records. The fetch limits are divided among the leaders. */
     public Future<Visited> visit(ShareVisit visit, ShareWishes wishes) {
         Set<SharePlace> all = new LinkedHashSet<>(visit.places());
         all.addAll(visit.acknowledgements().keySet());
@@ -130,20 +132,20 @@ public final class RoutedShares {
         return new Visited(lockMs, acknowledged, partitions);
     }
 
-    /** The consumer is gone: what it has is for others at once. */
+    /** Immediately releases the records of a consumer that has left. */
     public void leave(String groupId, String memberId, List<SharePlace> places) {
         ShareVisit goodbye = new ShareVisit(groupId, memberId, "", List.of(), Map.of());
         byLeader(places).keySet().forEach(node -> {
             if (node == nodeId) {
                 own.leave(groupId, memberId);
             } else {
-                // One that does not hear of it finds out when the locks are over.
+                // If the request is lost, the leader releases the records when their locks expire.
                 peers.call(node, ShareCall.KIND, new ShareCall(goodbye, ShareWishes.NOTHING, true), ANSWER_GRACE_MS);
             }
         });
     }
 
-    /** Has a group work on settled records again; the first offset that is there still. */
+    /** Redelivers acknowledged records to a group. Returns the log start offset. */
     public Future<Outcome<Long>> reopen(String groupId, SharePlace place, List<Long> offsets, int times) {
         int leader = byLeader(List.of(place)).keySet().iterator().next();
         return leader == nodeId
@@ -182,7 +184,7 @@ public final class RoutedShares {
         return own.visit(visit, wishes).map(RoutedShares::inMemory);
     }
 
-    /** Partitions that have nothing to give are left out, whatever the reason: the next visit asks again. */
+    /** Omits partitions that returned no records, for any reason. The next fetch retries them. */
     private static Visited inMemory(ShareReply reply) {
         List<VisitedPartition> partitions = new ArrayList<>();
         Map<SharePlace, Optional<Refusal>> acknowledged = new LinkedHashMap<>(reply.acknowledged());
@@ -193,7 +195,7 @@ public final class RoutedShares {
                             new VisitedPartition(records.place(), RecordSlice.copyOf(slice), records.acquired()));
                 }
             } catch (IOException unreadable) {
-                // Their locks end, and they come again; an acknowledgement has an answer of its own.
+                // The records are redelivered when their locks expire. An acknowledgement keeps its own result.
                 acknowledged.putIfAbsent(
                         records.place(),
                         Optional.of(new Refusal(

@@ -24,9 +24,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A share consumer of HTTP and another node, which leads partitions. Immutable.
+ * A request of an HTTP share consumer to a remote partition leader. Immutable.
  *
- * @param leaves whether the consumer is gone, and nothing else is asked
+ * @param leaves whether the request only reports that the consumer has left
  */
 record ShareCall(ShareVisit visit, ShareWishes wishes, boolean leaves) {
     static final PeerRequest<ShareCall, Visited> KIND =

@@ -8,7 +8,10 @@ import io.millrace.service.data.OffsetService.OffsetQuery;
 import io.millrace.service.data.PartitionRef;
 import io.vertx.core.Future;
 
-/** A place in every partition of a topic, as a client names it: {@code earliest}, {@code latest}, an offset or a time. */
+/**
+ * A client-specified position in every partition of a topic: {@code earliest}, {@code latest}, an offset or a
+ * timestamp.
+ */
 public sealed interface TopicPlace {
     record Earliest() implements TopicPlace {}
 
@@ -35,7 +38,7 @@ public sealed interface TopicPlace {
                 return new AtTime(number);
             }
         } catch (NumberFormatException notANumber) {
-            // Said below.
+            // Reported below.
         }
         throw new RequestRefused(
                 ProblemCode.BAD_PARAMETER,
@@ -43,7 +46,7 @@ public sealed interface TopicPlace {
                         + " must be earliest, latest, offset:N or timestamp:MS (milliseconds since the Unix epoch).");
     }
 
-    /** The first offset at or behind this place; the end of the partition when there is none. */
+    /** Returns the first offset at or after this position, or the end offset if there is none. */
     default Future<Outcome<Long>> find(RoutedOffsets offsets, PartitionRef partition, FetchIsolation isolation) {
         OffsetQuery latest = new OffsetQuery.Latest(isolation);
         if (this instanceof AtOffset at) {

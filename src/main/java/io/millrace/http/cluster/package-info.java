@@ -1,6 +1,6 @@
 /**
- * Ways from the HTTP of one node to the partitions and the groups of the others, over {@code peer}: so that a client may ask any
- * node for anything. May depend on http, service, peer, cluster, record, storage values and common.
+ * Routes HTTP requests over {@code peer} to the partitions and groups of other brokers, so that a client can send any
+ * request to any broker. May depend on http, service, peer, cluster, record, storage values and common.
  */
 @NullMarked
 package io.millrace.http.cluster;
