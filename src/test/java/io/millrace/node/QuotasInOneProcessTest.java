@@ -131,7 +131,7 @@ class QuotasInOneProcessTest {
         assertThat(patch("", wish.formatted("\"much\"")).body()).contains("must be a number, not 'much'");
         assertThat(patch("", "{\"entity\":{\"ip\":\"::1\"},\"quotas\":{\"producer_byte_rate\":1}}")
                         .body())
-                .contains("is no quota of ip");
+                .contains("not a valid quota for entity type ip");
     }
 
     @Test

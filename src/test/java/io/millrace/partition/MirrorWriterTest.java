@@ -129,7 +129,7 @@ class MirrorWriterTest {
         AppendOutcome outcome = produce();
 
         assertThat(((AppendOutcome.Refused) outcome).refusal().message())
-                .contains("orders is a mirror of the topic at west:9092", "millrace mirror promote orders");
+                .contains("orders is a read-only mirror of the topic at west:9092", "millrace mirror promote orders");
     }
 
     @Test
