@@ -1,8 +1,8 @@
 package io.millrace.security.access;
 
-/** What one caller may do. Thread-safe. */
+/** The permissions of one caller. Thread-safe. */
 public interface Access {
-    /** Of a node that controls no access. */
+    /** Allows everything. Used when authorization is disabled. */
     Access EVERYTHING = new Access() {
         @Override
         public int operationsOn(ResourceKind kind, String name) {
@@ -15,17 +15,17 @@ public interface Access {
         }
     };
 
-    /** The operations that are allowed on a resource, as bits. */
+    /** Returns the operations allowed on a resource, as a bit mask. */
     int operationsOn(ResourceKind kind, String name);
 
-    /** Whether an operation is allowed on at least one resource of the kind, which need not exist. */
+    /** Returns whether the operation is allowed on at least one resource of this type. The resource need not exist. */
     boolean allowsSomewhere(Operation operation, ResourceKind kind);
 
     default boolean allows(Operation operation, ResourceKind kind, String name) {
         return (operationsOn(kind, name) & operation.bit()) != 0;
     }
 
-    /** Whether an operation on the cluster as a whole is allowed. */
+    /** Returns whether the operation is allowed on the cluster resource. */
     default boolean allowsOnCluster(Operation operation) {
         return allows(operation, ResourceKind.CLUSTER, ResourcePattern.CLUSTER_NAME);
     }

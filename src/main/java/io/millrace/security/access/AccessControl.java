@@ -6,9 +6,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Tells what a caller may do, by the rules of the moment. Thread-safe: callers who are the same share their answers. */
+/** Authorizes callers against the current ACLs. Thread-safe. Equal callers share their cached decisions. */
 public final class AccessControl {
-    /** Everybody may do everything. */
+    /** Authorization is disabled: every operation is allowed. */
     public static final AccessControl OFF = new AccessControl(Optional.empty(), () -> AccessRules.NONE);
 
     private static final int MAX_CALLERS = 10_000;
@@ -18,17 +18,17 @@ public final class AccessControl {
     private final Map<Caller, RuledAccess> known = new ConcurrentHashMap<>();
 
     /**
-     * Puts both together.
+     * Creates an authorizer.
      *
-     * @param policy empty when no access is controlled
-     * @param rules those in force, asked each time
+     * @param policy empty if authorization is disabled
+     * @param rules supplies the current ACLs; called on every use
      */
     public AccessControl(Optional<AccessPolicy> policy, Supplier<AccessRules> rules) {
         this.policy = policy;
         this.rules = rules;
     }
 
-    /** The same control with other rules, to see what would come of them. */
+    /** Returns an authorizer with the same policy and different ACLs, to preview their effect. */
     public AccessControl supposing(AccessRules others) {
         return new AccessControl(policy, () -> others);
     }
@@ -37,12 +37,14 @@ public final class AccessControl {
         return policy.isPresent();
     }
 
-    /** What somebody may do. */
+    /** Returns the permissions of a caller. */
     public Access of(Caller caller) {
         return policy.isEmpty() ? Access.EVERYTHING : ruled(policy.get(), caller);
     }
 
-    /** The same for what outlives a request: every answer is by the rules of its moment. */
+    /**
+     * Returns permissions for use beyond a single request: each decision uses the ACLs that are current at that time.
+     */
     public Access ofMoment(Caller caller) {
         return policy.isEmpty()
                 ? Access.EVERYTHING
@@ -60,21 +62,22 @@ public final class AccessControl {
     }
 
     /**
-     * The same for a connection.
+     * Returns the permissions of a connection's caller.
      *
-     * @param last what this caller heard last, which is the answer until the rules change; null at first
+     * @param last the previous result for this caller, which is reused until the ACLs change; null on the first call
      */
     @SuppressWarnings("ReferenceEquality")
     public Access of(Caller caller, @Nullable Access last) {
         return last instanceof RuledAccess ruled && ruled.rules() == rules.get() ? last : of(caller);
     }
 
-    /** The decision about somebody with what it rests on; empty when no access is controlled. */
+    /** Returns an authorization decision with its reason, or empty if authorization is disabled. */
     public Optional<Verdict> explain(Caller caller, Operation operation, ResourceKind kind, String name) {
         return policy.map(on -> ruled(on, caller).explain(operation, kind, name));
     }
 
-    @SuppressWarnings("ReferenceEquality") // Every change makes new rules, and comparing them all would take long.
+    @SuppressWarnings(
+            "ReferenceEquality") // Every change creates a new ACL set, and comparing the contents would be slow.
     private RuledAccess ruled(AccessPolicy policy, Caller caller) {
         AccessRules now = rules.get();
         RuledAccess access = known.get(caller);

@@ -4,10 +4,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * What holds beside the rules. Immutable.
+ * The authorization configs that apply in addition to the ACLs. Immutable.
  *
- * @param superUsers users, groups and roles who may do everything, whatever a rule says
- * @param openWithoutRules whether everybody may do everything with a resource that no rule is about
+ * @param superUsers users, groups and roles that are allowed everything, regardless of the ACLs
+ * @param openWithoutRules whether everyone has full access to a resource that no ACL matches
  */
 public record AccessPolicy(Set<String> superUsers, boolean openWithoutRules) {
     public AccessPolicy {

@@ -10,26 +10,27 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * All rules there are, by what they are about, and who has the roles that they name. Immutable as long as the maps are.
+ * All ACLs, indexed by resource pattern, and the role memberships. Immutable if the maps are.
  *
- * <p>One question looks at the rules of the name, of its beginnings and of every name, however many rules there are.
+ * <p>A lookup examines only the ACLs for the literal name, its prefixes and the wildcard, regardless of the total
+ * number of ACLs.
  *
- * @param beginnings what is known of the patterns
+ * @param beginnings the cached lengths of the prefixed patterns
  */
 public record AccessRules(Map<ResourcePattern, List<AccessRule>> byPattern, Roles roles, Beginnings beginnings) {
     public static final AccessRules NONE = new AccessRules(Map.of(), Roles.NONE);
 
-    /** These rules. */
+    /** Creates an ACL set with role memberships. */
     public AccessRules(Map<ResourcePattern, List<AccessRule>> byPattern, Roles roles) {
         this(byPattern, roles, new Beginnings());
     }
 
-    /** These rules, where nobody has a role. */
+    /** Creates an ACL set without role memberships. */
     public AccessRules(Map<ResourcePattern, List<AccessRule>> byPattern) {
         this(byPattern, Roles.NONE);
     }
 
-    /** Hands over the rules that are about a resource, whomever they are for. */
+    /** Passes each ACL that matches a resource to the consumer, regardless of its principal. */
     void about(ResourceKind kind, String name, Consumer<AccessRule> found) {
         if (byPattern.isEmpty()) {
             return;
@@ -46,23 +47,23 @@ public record AccessRules(Map<ResourcePattern, List<AccessRule>> byPattern, Role
         }
     }
 
-    /** Other rules for the same roles. */
+    /** Returns a set with the given ACLs and the same role memberships. */
     public AccessRules with(Collection<AccessRule> rules) {
         return new AccessRules(rules.stream().collect(Collectors.groupingBy(AccessRule::pattern)), roles);
     }
 
-    /** The same rules, where others have the roles. */
+    /** Returns a set with the same ACLs and the given role memberships. */
     public AccessRules with(Roles others) {
         return new AccessRules(byPattern, others);
     }
 
-    /** The rules that are for whoever has a role. */
+    /** Returns the ACLs whose principal is the role. */
     public List<AccessRule> forRole(String role) {
         String principal = Roles.principal(role);
         return all().stream().filter(rule -> rule.principal().equals(principal)).toList();
     }
 
-    /** Roles that somebody has, or that a rule names, in order. */
+    /** Returns the sorted names of all roles that have members or appear in an ACL. */
     public SortedSet<String> roleNames() {
         SortedSet<String> names = new TreeSet<>(roles.members().keySet());
         all().stream()
@@ -72,12 +73,12 @@ public record AccessRules(Map<ResourcePattern, List<AccessRule>> byPattern, Role
         return names;
     }
 
-    /** The rules with exactly this pattern. */
+    /** Returns the ACLs with exactly this pattern. */
     public List<AccessRule> of(ResourcePattern pattern) {
         return byPattern.getOrDefault(pattern, List.of());
     }
 
-    /** Every rule, in no order. */
+    /** Returns all ACLs, in no particular order. */
     public List<AccessRule> all() {
         List<AccessRule> all = new ArrayList<>();
         byPattern.values().forEach((Collection<AccessRule> rules) -> all.addAll(rules));

@@ -5,13 +5,13 @@ import java.net.InetAddress;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Ranges of addresses in the form {@code 10.0.0.0/8}. Never asks a name server. */
+/** Matches IP addresses against CIDR ranges such as {@code 10.0.0.0/8}. Never performs a DNS lookup. */
 public final class AddressRange {
     private static final Pattern LENGTH = Pattern.compile("[0-9]{1,3}");
 
     private AddressRange() {}
 
-    /** Whether a text is a range of addresses. */
+    /** Returns whether the string is a valid CIDR range. */
     public static boolean isValid(String range) {
         int slash = range.indexOf('/');
         return slash > 0
@@ -21,7 +21,7 @@ public final class AddressRange {
                         .isPresent();
     }
 
-    /** Whether an address lies in a range; a text that is no range holds none. */
+    /** Returns whether the range contains the address. An invalid range contains nothing. */
     static boolean contains(String range, String address) {
         if (!isValid(range)) {
             return false;

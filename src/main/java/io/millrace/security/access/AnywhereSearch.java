@@ -3,8 +3,8 @@ package io.millrace.security.access;
 import java.util.List;
 
 /**
- * Looks for a name on which one operation would be allowed. As in Kafka, the operation counts as it is named in the rules: what other
- * operations include does not.
+ * Searches for any resource name on which an operation would be allowed. As in Kafka, only the operation as named in
+ * the ACLs is considered; implied operations are not.
  */
 record AnywhereSearch(AccessRules rules, Identities caller, Operation operation, ResourceKind kind) {
     boolean finds() {
@@ -15,7 +15,7 @@ record AnywhereSearch(AccessRules rules, Identities caller, Operation operation,
                 .anyMatch(pattern -> pattern.kind() == kind && names(pattern, true) && !isCovered(pattern));
     }
 
-    /** Whether a rule with this very pattern allows the operation to the caller, or refuses it. */
+    /** Returns whether an ACL with exactly this pattern allows (or denies) the operation to the caller. */
     private boolean names(ResourcePattern pattern, boolean allows) {
         List<AccessRule> same = rules.of(pattern);
         return same.stream()
@@ -24,7 +24,7 @@ record AnywhereSearch(AccessRules rules, Identities caller, Operation operation,
                         && rule.isFor(caller));
     }
 
-    /** Whether everything that a pattern allows is refused by another one. */
+    /** Returns whether everything that a pattern allows is denied by another pattern. */
     private boolean isCovered(ResourcePattern allowed) {
         if (allowed.isEverything()) {
             return false;

@@ -7,14 +7,14 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * How long the beginnings of names are that rules are about, found out at the first question: a request may have a hundred thousand names of
- * any length, and each is asked about for these lengths alone. Thread-safe: two who ask first find the same. A part of {@link AccessRules} that
- * says nothing of its own, so all are equal.
+ * The distinct lengths of the prefixed ACL patterns, computed on first use. A request may contain 100,000 names of any
+ * length, and only prefixes of these lengths are looked up for each. Thread-safe: racing threads compute the same
+ * result. This is derived state of {@link AccessRules}, so all instances are equal.
  */
 final class Beginnings {
     private volatile Map<ResourceKind, SortedSet<Integer>> lengths = Map.of();
 
-    /** The lengths for a kind, shortest first. */
+    /** Returns the prefix lengths for a resource type, in ascending order. */
     SortedSet<Integer> lengths(ResourceKind kind, Collection<ResourcePattern> patterns) {
         Map<ResourceKind, SortedSet<Integer>> known = lengths;
         if (known.isEmpty()) {

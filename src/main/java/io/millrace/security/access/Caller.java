@@ -3,21 +3,21 @@ package io.millrace.security.access;
 import java.util.Set;
 
 /**
- * Somebody who wants something. Immutable.
+ * The subject of an authorization check. Immutable.
  *
- * @param principal as {@code type:name}
- * @param host address of the machine that the caller comes from
- * @param groups names of the groups that the login brought, as whoever vouches for the caller calls them
+ * @param principal {@code type:name}
+ * @param host the client's IP address
+ * @param groups the group names from authentication, as the identity provider reports them
  */
 public record Caller(String principal, String host, Set<String> groups) {
-    /** Who has not said who it is. */
+    /** The principal of an unauthenticated client. */
     public static final String ANONYMOUS = "User:ANONYMOUS";
 
     public Caller {
         groups = Set.copyOf(groups);
     }
 
-    /** Somebody without groups. */
+    /** Creates a caller without groups. */
     public Caller(String principal, String host) {
         this(principal, host, Set.of());
     }

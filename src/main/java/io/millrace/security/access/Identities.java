@@ -4,9 +4,9 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Everything that a caller is in the rules: itself, its groups, and the roles of both. Immutable.
+ * All principals that a caller matches in ACLs: its own, its groups, and the roles of both. Immutable.
  *
- * @param principals as {@code type:name}
+ * @param principals each in the form {@code type:name}
  */
 record Identities(Set<String> principals, String host) {
     static final String GROUP = "Group:";
@@ -22,7 +22,7 @@ record Identities(Set<String> principals, String host) {
         return new Identities(all, caller.host());
     }
 
-    /** What somebody is without any role. */
+    /** Returns the caller's principals, excluding roles. */
     static Set<String> ofLogin(Caller caller) {
         Set<String> principals = new HashSet<>();
         principals.add(caller.principal());
@@ -30,7 +30,7 @@ record Identities(Set<String> principals, String host) {
         return principals;
     }
 
-    /** Whether one of them is among the principals. */
+    /** Returns whether any of these principals is in the given set. */
     boolean areIn(Set<String> others) {
         return principals.stream().anyMatch(others::contains);
     }

@@ -2,9 +2,9 @@ package io.millrace.security.access;
 
 import java.util.Optional;
 
-/** What somebody wants to do with a resource; numbered as in Kafka's requests. */
+/** An ACL operation, with the codes of the Kafka protocol. */
 public enum Operation {
-    /** In rules only: every operation there is. */
+    /** Matches every operation. Valid only in ACLs. */
     ALL(2),
     READ(3),
     WRITE(4),
@@ -20,7 +20,7 @@ public enum Operation {
     DESCRIBE_TOKENS(14),
     TWO_PHASE_COMMIT(15);
 
-    /** Every operation, as bits. */
+    /** The bit mask of all operations. */
     static final int EVERY = -1;
 
     private final int code;
@@ -33,23 +33,26 @@ public enum Operation {
         return code;
     }
 
-    /** The operation of this number; empty when there is none. */
+    /** Returns the operation with this code, or empty if the code is unknown. */
     public static Optional<Operation> of(int code) {
         int index = code - ALL.code;
         return index >= 0 && index < values().length ? Optional.of(values()[index]) : Optional.empty();
     }
 
-    /** The place of this operation in a field of bits, which is Kafka's too. */
+    /** Returns this operation's bit in a mask. The layout is the same as Kafka's. */
     public int bit() {
         return 1 << code;
     }
 
-    /** What a rule that refuses this operation refuses. */
+    /** Returns the operations denied by an ACL that denies this one. */
     int refused() {
         return this == ALL ? EVERY : bit();
     }
 
-    /** What a rule that allows this operation allows: who may change a thing may look at it. */
+    /**
+     * Returns the operations allowed by an ACL that allows this one. Permission to modify a resource implies permission
+     * to describe it.
+     */
     int allowed() {
         return switch (this) {
             case ALL -> EVERY;

@@ -4,13 +4,16 @@ import io.millrace.common.text.Blanks;
 import java.util.List;
 import java.util.Optional;
 
-/** Principals as people type them. Stateless. */
+/** Parses principals from user input. Stateless. */
 public final class PrincipalWords {
     private static final List<String> TYPES = List.of("User:", Identities.GROUP, Roles.TYPE);
 
     private PrincipalWords() {}
 
-    /** A user by name, or any principal by type and name; the letters of {@code user:}, {@code group:} and {@code role:} may be small. */
+    /**
+     * Parses a bare user name or a {@code type:name} principal. The prefixes {@code user:}, {@code group:} and {@code
+     * role:} may be lowercase.
+     */
     public static String read(String who) {
         if (who.indexOf(':') < 0) {
             return TYPES.get(0) + who;
@@ -22,7 +25,10 @@ public final class PrincipalWords {
                 .orElse(who);
     }
 
-    /** Why nothing new should be for a principal, as a sentence: nobody has a blank at an end of the name, which no list shows. */
+    /**
+     * Validates a principal for a new entry and returns the error message, if any. Leading or trailing whitespace in
+     * the name is rejected because it is invisible in listings.
+     */
     public static Optional<String> complaint(String principal) {
         return Blanks.complaint(principal.substring(principal.indexOf(':') + 1)).or(() -> Blanks.complaint(principal));
     }

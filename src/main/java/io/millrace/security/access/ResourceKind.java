@@ -16,7 +16,7 @@ import static io.millrace.security.access.Operation.WRITE;
 
 import java.util.Optional;
 
-/** What rules are about; numbered as in Kafka's requests, with the operations that exist for each kind. */
+/** An ACL resource type, with its Kafka protocol code and its supported operations. */
 public enum ResourceKind {
     TOPIC(2, READ, WRITE, CREATE, DELETE, ALTER, DESCRIBE, DESCRIBE_CONFIGS, ALTER_CONFIGS),
     GROUP(3, READ, DELETE, DESCRIBE, DESCRIBE_CONFIGS, ALTER_CONFIGS),
@@ -41,12 +41,12 @@ public enum ResourceKind {
         return code;
     }
 
-    /** The operations that exist for this kind, as bits. */
+    /** Returns the operations that this type supports, as a bit mask. */
     public int operations() {
         return operations;
     }
 
-    /** The kind of this number; empty when there is none. */
+    /** Returns the type with this code, or empty if the code is unknown. */
     public static Optional<ResourceKind> of(int code) {
         int index = code - TOPIC.code;
         return index >= 0 && index < values().length ? Optional.of(values()[index]) : Optional.empty();

@@ -4,37 +4,37 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * The resources that a rule is about. Immutable.
+ * The resources to which an ACL applies. Immutable.
  *
- * @param name of one resource, the beginning of many names, or {@link #ANY}
- * @param prefixed whether all names that begin so are meant
+ * @param name a literal name, a prefix, or {@link #ANY}
+ * @param prefixed whether the name is a prefix
  */
 public record ResourcePattern(ResourceKind kind, String name, boolean prefixed) {
-    /** As a whole name: every resource of the kind. */
+    /** The wildcard. As a literal name, it matches every resource of the type. */
     public static final String ANY = "*";
 
-    /** What the one resource of the kind {@link ResourceKind#CLUSTER} is called. */
+    /** The name of the only resource of type {@link ResourceKind#CLUSTER}. */
     public static final String CLUSTER_NAME = "kafka-cluster";
 
     /**
-     * Stands before the name of a topic for what may be seen of it without the fields that it hides. No topic has such a name, so that
-     * Kafka's rules and tools can tell of it.
+     * The name prefix for the masked view of a topic, which omits its hidden fields. No real topic can have such a
+     * name, so Kafka's ACLs and tools can be used to refer to the view.
      */
     private static final String MASKED = "masked:";
 
-    /** The name that rules have for a topic without the fields that it hides. */
+    /** Returns the ACL resource name of a topic's masked view. */
     public static String masked(String topic) {
         return MASKED + topic;
     }
 
-    /** The topic of which a name means only a part; empty for all other names. */
+    /** Returns the topic whose masked view the name refers to, or empty for any other name. */
     static Optional<String> maskedTopic(ResourceKind kind, String name) {
         return kind == ResourceKind.TOPIC && name.lastIndexOf(MASKED) == 0
                 ? Optional.of(name.substring(MASKED.length()))
                 : Optional.empty();
     }
 
-    /** Whether this is about such parts alone, however many topics it names. */
+    /** Returns whether this pattern matches only masked views, of any number of topics. */
     boolean isMasked() {
         return maskedTopic(kind, name).isPresent();
     }

@@ -4,25 +4,29 @@ import io.millrace.common.text.Blanks;
 import java.util.Optional;
 
 /**
- * A user or a group that has a role. Immutable.
+ * The membership of a user or group in a role. Immutable.
  *
- * <p>Kafka's requests know no roles, but they can say it: who may do everything as the user {@code Role:analyst} has that role. So every
- * tool that makes, lists and removes rules does so with roles too.
+ * <p>The Kafka protocol has no roles, so a membership is expressed as an ACL: a principal that is allowed all
+ * operations on the user resource {@code Role:analyst} has that role. Any tool that creates, lists and deletes ACLs can
+ * therefore manage roles too.
  *
- * @param role name of the role
- * @param member as {@code User:ann} or {@code Group:ops}
+ * @param role the role name
+ * @param member a principal such as {@code User:ann} or {@code Group:ops}
  */
 public record RoleMember(String role, String member) {
     private static final int MAX_LENGTH = 1_000;
 
-    /** What a rule says about a role; empty where it is about something else, or is none that {@link #complaint} takes. */
+    /**
+     * Returns the membership that an ACL expresses, or empty if the ACL is not about a role or {@link #complaint}
+     * rejects it.
+     */
     public static Optional<RoleMember> of(AccessRule rule) {
         return isAboutRole(rule) && complaint(rule).isEmpty()
                 ? Optional.of(new RoleMember(rule.pattern().name().substring(Roles.TYPE.length()), rule.principal()))
                 : Optional.empty();
     }
 
-    /** Why nobody can have a role in the way that a new rule wants it, as a sentence. */
+    /** Validates a new ACL as a role membership and returns the error message, if any. */
     public static Optional<String> complaint(AccessRule rule) {
         if (!isAboutRole(rule)) {
             return Optional.empty();
@@ -42,7 +46,7 @@ public record RoleMember(String role, String member) {
                 && rule.pattern().name().startsWith(Roles.TYPE);
     }
 
-    /** Why there can be no such member, as a sentence; empty when there can. */
+    /** Returns an error message if this membership is invalid, otherwise empty. */
     public Optional<String> complaint() {
         if (role.isBlank()
                 || role.length() > MAX_LENGTH
@@ -63,7 +67,10 @@ public record RoleMember(String role, String member) {
                         + MAX_LENGTH + " characters long.");
     }
 
-    /** Why nobody should get the role under these names, as a sentence; who has it already can lose it. */
+    /**
+     * Returns an error message if the role must not be granted under these names. An existing membership can still be
+     * revoked.
+     */
     public Optional<String> complaintOfGrant() {
         return complaint().or(() -> Blanks.complaint(role)).or(() -> PrincipalWords.complaint(member));
     }
@@ -73,7 +80,7 @@ public record RoleMember(String role, String member) {
         return member + " has the role " + role;
     }
 
-    /** The rule that says so in Kafka's requests. */
+    /** Returns the ACL that represents this membership in the Kafka protocol. */
     public AccessRule asRule() {
         return new AccessRule(
                 new ResourcePattern(ResourceKind.USER, Roles.TYPE + role, false),

@@ -13,37 +13,38 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Who has which role. Immutable as long as the map is.
+ * The role memberships. Immutable if the map is.
  *
- * @param members users and groups by the name of the role, as {@code User:ann} and {@code Group:ops}; never an empty set
+ * @param members the users and groups of each role, such as {@code User:ann} and {@code Group:ops}, by role name; the
+ *     sets are never empty
  */
 public record Roles(Map<String, Set<String>> members) {
     public static final Roles NONE = new Roles(Map.of());
 
-    /** Members that one role may have. */
+    /** The maximum number of members of a role. */
     public static final int MAX_MEMBERS = 10_000;
 
-    /** How the principal of a role begins. */
+    /** The prefix of a role principal. */
     static final String TYPE = "Role:";
 
-    /** The roles that rules of Kafka's requests give. */
+    /** Returns the role memberships that the ACLs express. */
     public static Roles of(List<AccessRule> rules) {
         return new Roles(rules.stream()
                 .flatMap(rule -> RoleMember.of(rule).stream())
                 .collect(groupingBy(RoleMember::role, mapping(RoleMember::member, toSet()))));
     }
 
-    /** What a role is called in rules. */
+    /** Returns the principal that identifies a role in ACLs. */
     public static String principal(String role) {
         return TYPE + role;
     }
 
-    /** Whether a principal is a role, and nobody who could come by itself. */
+    /** Returns whether a principal is a role rather than an identity that can authenticate. */
     public static boolean isRole(String principal) {
         return principal.startsWith(TYPE);
     }
 
-    /** These roles, where one of them has other members, or none. */
+    /** Returns a copy in which the members of one role are replaced. The set may be empty. */
     public Roles with(String role, Set<String> others) {
         Map<String, Set<String>> changed = new HashMap<>(members);
         if (others.isEmpty()) {
@@ -54,12 +55,12 @@ public record Roles(Map<String, Set<String>> members) {
         return new Roles(changed);
     }
 
-    /** The users and groups that have a role; nobody where there is no such role. */
+    /** Returns the users and groups that have a role, or an empty set if the role does not exist. */
     public Set<String> of(String role) {
         return members.getOrDefault(role, Set.of());
     }
 
-    /** The roles that a user or a group has itself, by name and in order. */
+    /** Returns the sorted names of the roles granted directly to a user or group. */
     public List<String> ofMember(String member) {
         return members.entrySet().stream()
                 .filter(role -> role.getValue().contains(member))
@@ -68,12 +69,13 @@ public record Roles(Map<String, Set<String>> members) {
                 .toList();
     }
 
-    /** The principals of all roles that at least one of these users and groups has. */
+    /** Returns the principals of all roles granted to any of these users and groups. */
     List<String> of(Collection<String> principals) {
         List<String> roles = new ArrayList<>();
         members.forEach((role, having) -> {
             for (String principal : principals) {
-                if (having.contains(principal)) { // A role may have thousands of members, and a caller is few things.
+                if (having.contains(
+                        principal)) { // A role may have thousands of members, whereas a caller has few principals.
                     roles.add(principal(role));
                     break;
                 }
@@ -82,7 +84,7 @@ public record Roles(Map<String, Set<String>> members) {
         return roles;
     }
 
-    /** What makes a principal hold for a caller who is called something else: the user or group that has this role. */
+    /** Returns the user or group through which the caller has the role that the principal names. */
     public Optional<String> through(String principal, Caller caller) {
         return isRole(principal)
                 ? Identities.ofLogin(caller).stream()
@@ -91,7 +93,7 @@ public record Roles(Map<String, Set<String>> members) {
                 : Optional.empty();
     }
 
-    /** Who has which role, as rules: this is how Kafka's requests have it. */
+    /** Returns the memberships as ACLs, which is how the Kafka protocol represents them. */
     public List<AccessRule> asRules() {
         return members.entrySet().stream()
                 .flatMap(role -> role.getValue().stream().map(member -> new RoleMember(role.getKey(), member).asRule()))

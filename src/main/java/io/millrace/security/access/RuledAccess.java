@@ -8,11 +8,14 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * What the rules say about one caller. Answers are remembered, since the same few topics are asked for with every request; whoever holds
- * this makes a new one when the rules change.
+ * The permissions that the ACLs grant to one caller. Decisions are cached, because requests keep naming the same few
+ * topics. The owner must create a new instance when the ACLs change.
  */
 public final class RuledAccess implements Access {
-    /** Answers to remember for each kind; beyond that all are forgotten, so that made-up names cost no memory. */
+    /**
+     * The maximum number of cached decisions per resource type. Beyond it the cache is cleared, so arbitrary names
+     * cannot exhaust memory.
+     */
     private static final int MAX_ANSWERS = 10_000;
 
     private final AccessPolicy policy;
@@ -33,7 +36,7 @@ public final class RuledAccess implements Access {
         }
     }
 
-    /** The rules that the answers are from. */
+    /** Returns the ACLs on which the decisions are based. */
     public AccessRules rules() {
         return rules;
     }
@@ -71,7 +74,10 @@ public final class RuledAccess implements Access {
         return tally.anyRule || !policy.openWithoutRules() ? tally.allowed & ~tally.refused : Operation.EVERY;
     }
 
-    /** The rules about a resource. A part of a topic is only for whom a rule names it: who may read every topic has no need of that. */
+    /**
+     * Returns the ACLs that match a resource. A masked view matches only ACLs that name it explicitly: a principal that
+     * can read every topic does not need it.
+     */
     private List<AccessRule> about(ResourceKind kind, String name) {
         boolean isMasked = ResourcePattern.maskedTopic(kind, name).isPresent();
         List<AccessRule> about = new ArrayList<>();
@@ -83,7 +89,7 @@ public final class RuledAccess implements Access {
         return about;
     }
 
-    /** What the rules of one resource add up to. */
+    /** The combined effect of the ACLs on one resource. */
     private final class Tally {
         private boolean anyRule;
         private int allowed;
@@ -101,7 +107,7 @@ public final class RuledAccess implements Access {
         }
     }
 
-    /** The decision, with what it rests on. */
+    /** Returns the decision with its reason. */
     public Verdict explain(Operation operation, ResourceKind kind, String name) {
         if (isSuperUser) {
             return new Verdict(true, Verdict.Reason.SUPER_USER, List.of());
@@ -129,7 +135,7 @@ public final class RuledAccess implements Access {
 
     @Override
     public boolean allowsSomewhere(Operation operation, ResourceKind kind) {
-        // A name that nobody has rules for tells of super users and of clusters that are open without rules.
+        // Probing a name without ACLs covers super users and clusters that allow access if no ACL is found.
         return allows(operation, kind, "hardcode") || new AnywhereSearch(rules, identities, operation, kind).finds();
     }
 }

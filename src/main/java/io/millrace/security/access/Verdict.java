@@ -3,22 +3,22 @@ package io.millrace.security.access;
 import java.util.List;
 
 /**
- * A decision and what it rests on. Immutable.
+ * An authorization decision and its reason. Immutable.
  *
- * @param rules those that decided; where none did, those that are about the resource
+ * @param rules the deciding ACLs or, if none decided, those that match the resource
  */
 public record Verdict(boolean allowed, Reason reason, List<AccessRule> rules) {
     public Verdict {
         rules = List.copyOf(rules);
     }
 
-    /** What decided. */
+    /** The reason for a decision. */
     public enum Reason {
         SUPER_USER,
         RULE,
-        /** No rule is about the resource at all. */
+        /** No ACL matches the resource. */
         NO_RULES,
-        /** There are rules about the resource, and none of them is for this caller and operation. */
+        /** The resource has ACLs, but none matches this caller and operation. */
         NO_MATCH
     }
 }

@@ -1,6 +1,6 @@
 /**
- * Who may do what: rules, and what they say about one caller. Pure: depends only on {@code common}. Kinds, operations and the order in
- * which rules count are those of Kafka's authorizer.
+ * Authorization: ACLs and their evaluation for a caller. Pure: depends only on {@code common}. Resource types,
+ * operations and ACL precedence are those of Kafka's authorizer.
  */
 @NullMarked
 package io.millrace.security.access;

@@ -4,13 +4,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What the cluster knows of a token. The secret that belongs to it is not here: nodes work it out ({@link TokenSecrets}). Immutable.
+ * The metadata of a delegation token. The HMAC is not stored; brokers derive it ({@link TokenSecrets}). Immutable.
  *
- * @param owner whom it stands for; principals are of the form {@code User:name}
- * @param requester who made it
- * @param renewers who may renew and end it, beside the owner
- * @param maxMs until when it may be renewed
- * @param expiryMs until when it counts
+ * @param owner the principal that the token authenticates as; principals have the form {@code User:name}
+ * @param requester the principal that created the token
+ * @param renewers the principals that may renew and expire the token, in addition to the owner
+ * @param maxMs the time up to which the token can be renewed
+ * @param expiryMs the time at which the token expires
  */
 public record DelegationToken(
         String id, String owner, String requester, List<String> renewers, long issuedMs, long maxMs, long expiryMs) {
@@ -24,17 +24,17 @@ public record DelegationToken(
         return expiryMs < nowMs || maxMs < nowMs;
     }
 
-    /** Whether somebody may see, renew and end it without further rights. */
+    /** Returns whether the principal may describe, renew and expire this token without further permissions. */
     public boolean belongsTo(String principal) {
         return owner.equals(principal) || renewers.contains(principal);
     }
 
-    /** The same, to count until another time, but never longer than it may be renewed. */
+    /** Returns a copy with a new expiry time, capped at the maximum lifetime. */
     public DelegationToken until(long newExpiryMs) {
         return new DelegationToken(id, owner, requester, renewers, issuedMs, maxMs, Math.min(maxMs, newExpiryMs));
     }
 
-    /** The name of the user whom it stands for; empty when the owner is none. */
+    /** Returns the owner's user name, or empty if the owner is not a user. */
     public Optional<String> user() {
         return owner.startsWith(USER) ? Optional.of(owner.substring(USER.length())) : Optional.empty();
     }

@@ -5,9 +5,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * All delegation tokens of a cluster, those that have expired until they are removed. Immutable.
+ * All delegation tokens of a cluster, including expired ones that have not been removed yet. Immutable.
  *
- * @param byId by the id that clients log in with
+ * @param byId the tokens by the token ID that clients authenticate with
  */
 public record DelegationTokens(Map<String, DelegationToken> byId) {
     public static final DelegationTokens NONE = new DelegationTokens(Map.of());
@@ -16,12 +16,12 @@ public record DelegationTokens(Map<String, DelegationToken> byId) {
         byId = PersistentMap.copyOf(byId);
     }
 
-    /** A token that counts now. */
+    /** Returns the token if it exists and has not expired. */
     public Optional<DelegationToken> valid(String id, long nowMs) {
         return Optional.ofNullable(byId.get(id)).filter(token -> !token.isExpired(nowMs));
     }
 
-    /** The tokens once one is this; empty for one that is gone. */
+    /** Returns a copy with one token replaced, or removed if {@code token} is empty. */
     public DelegationTokens with(String id, Optional<DelegationToken> token) {
         var all = PersistentMap.copyOf(byId);
         return new DelegationTokens(token.map(one -> all.with(id, one)).orElseGet(() -> all.without(id)));

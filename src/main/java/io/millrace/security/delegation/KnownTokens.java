@@ -7,7 +7,7 @@ import io.millrace.security.login.TokenDirectory;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** The delegation tokens of the cluster as logins. Thread-safe because its parts are. */
+/** Exposes the cluster's delegation tokens for authentication. Thread-safe because its components are. */
 public final class KnownTokens implements TokenDirectory {
     private final TokenSecrets secrets;
     private final Supplier<DelegationTokens> cluster;
@@ -20,10 +20,10 @@ public final class KnownTokens implements TokenDirectory {
     }
 
     /**
-     * The tokens of a cluster; none without a key.
+     * Returns the token directory of a cluster. It is empty if no key is configured.
      *
      * @param key {@code delegation.token.secret.key}
-     * @param cluster asked each time
+     * @param cluster supplies the current tokens; called on every use
      */
     public static TokenDirectory of(Secret key, Supplier<DelegationTokens> cluster, Clock clock) {
         return TokenSecrets.of(key)

@@ -16,13 +16,13 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * The secrets that belong to tokens, worked out from a key that all nodes have, as Kafka does: the metadata holds none. Thread-safe
- * because what is remembered is in concurrent maps; secrets of tokens that are gone are forgotten.
+ * Derives token HMACs from a key shared by all brokers, as Kafka does, so the metadata holds no secrets. Thread-safe:
+ * the caches are concurrent maps. Entries of removed tokens are evicted.
  */
 public final class TokenSecrets {
     private static final String ALGORITHM = "HmacSHA512";
     private static final int SALT_BYTES = 16;
-    /** How many more secrets than tokens are remembered before those of old ones are looked for. */
+    /** The number of cached HMACs allowed in excess of the token count before stale entries are evicted. */
     private static final int SPARE = 1_000;
 
     private final Secret key;
@@ -36,20 +36,20 @@ public final class TokenSecrets {
     }
 
     /**
-     * Secrets of one cluster; empty where there is no key, and so no tokens.
+     * Returns the instance for a cluster, or empty if no key is configured, which disables tokens.
      *
-     * @param key {@code delegation.token.secret.key}, the same on all nodes
+     * @param key {@code delegation.token.secret.key}, identical on all brokers
      */
     public static Optional<TokenSecrets> of(Secret key) {
         return key.isEmpty() ? Optional.empty() : Optional.of(new TokenSecrets(key));
     }
 
-    /** The secret of a token. */
+    /** Returns the HMAC of a token. */
     public byte[] of(String tokenId) {
         return secrets.computeIfAbsent(tokenId, this::mac).clone();
     }
 
-    /** The token that a secret belongs to, whether it has expired or not. */
+    /** Returns the token with this HMAC, even if it has expired. */
     public Optional<DelegationToken> find(DelegationTokens tokens, byte[] secret) {
         forgetOld(tokens);
         return tokens.byId().values().stream()
@@ -57,7 +57,10 @@ public final class TokenSecrets {
                 .findFirst();
     }
 
-    /** What a login with a token is checked against: its secret, in base64, is the password. Takes milliseconds the first time. */
+    /**
+     * Returns the SCRAM credential of a token, whose password is the base64-encoded HMAC. The first call takes
+     * milliseconds.
+     */
     ScramCredential credential(DelegationTokens tokens, String tokenId, ScramMechanism mechanism) {
         forgetOld(tokens);
         return credentials.computeIfAbsent(new Login(tokenId, mechanism), login -> {

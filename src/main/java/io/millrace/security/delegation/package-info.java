@@ -1,6 +1,6 @@
 /**
- * Delegation tokens (KIP-48): with one, programs log in as the user who made it, without the user's password. Pure. May use common and
- * security.login.
+ * Delegation tokens (KIP-48), which let an application authenticate as the user who created the token, without that
+ * user's password. Pure. May use common and security.login.
  */
 @NullMarked
 package io.millrace.security.delegation;

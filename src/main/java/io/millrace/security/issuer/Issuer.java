@@ -25,10 +25,10 @@ import java.util.concurrent.Callable;
 import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 
-/** An issuer of tokens: judges those that are shown, by the keys that it has told. Any thread may ask. */
+/** An identity provider. Validates tokens against the keys that the provider publishes. Thread-safe. */
 public final class Issuer {
     private final IssuerSettings settings;
-    /** Who vouches for the issuer's own certificate; empty: those whom the JDK knows. */
+    /** The trust store for the provider's TLS certificate; empty for the JDK default. */
     private final Optional<TrustManagerFactory> trust;
 
     private final TokenCheck check;
@@ -36,7 +36,11 @@ public final class Issuer {
     private final Clock clock;
     private volatile @Nullable KeyFetches fetches;
 
-    /** @throws UnusableKeysException with a sentence about the file of those who vouch for the issuer */
+    /**
+     * Creates a provider from its config.
+     *
+     * @throws UnusableKeysException if the provider's trust store cannot be used
+     */
     Issuer(IssuerSettings settings, Clock clock) throws UnusableKeysException {
         this.settings = settings;
         this.trust = settings.trust().isEmpty()
@@ -47,14 +51,14 @@ public final class Issuer {
         this.known = new RememberedTokens(clock);
     }
 
-    /** Begins to fetch the keys. */
+    /** Starts fetching the keys. */
     void start(Vertx vertx) {
         KeyFetches begun = new KeyFetches(vertx, new IssuerClient(vertx, trust), settings, clock);
         fetches = begun;
         begun.start();
     }
 
-    /** Fetches no more keys. */
+    /** Stops fetching the keys. */
     void stop() {
         KeyFetches running = fetches;
         if (running != null) {
@@ -62,18 +66,18 @@ public final class Issuer {
         }
     }
 
-    /** The server's side of a login with a token. */
+    /** Returns the server side of a new OAUTHBEARER exchange. */
     public LoginExchange login() {
         return new BearerExchange(check, this::keys, clock);
     }
 
-    /** Ends when the issuer has told its keys once more, or when it is no use to wait: they may be the same as before. */
+    /** Completes when the keys have been refreshed or when waiting is pointless. The keys may be unchanged. */
     public Future<Void> news() {
         KeyFetches running = fetches;
         return running == null ? Future.succeededFuture() : running.news();
     }
 
-    /** Judges a token beside the event loop of a context; one with a key that is not known waits for {@link #news}. */
+    /** Validates a token off the context's event loop. If the signing key is unknown, waits for {@link #news}. */
     public Future<TokenVerdict> judge(Context context, Secret token) {
         Optional<TokenOwner> owner = known.owner(token, keys());
         if (owner.isPresent()) {
@@ -90,12 +94,12 @@ public final class Issuer {
                 .map(verdict -> verdict instanceof TokenVerdict.UnknownKey unknown ? unknown.otherwise() : verdict);
     }
 
-    /** Lets people log in by their browser. */
+    /** Returns the browser login flow for this provider. */
     public SignIn signIn(SignInSettings how) {
         return new SignIn(this, how, clock);
     }
 
-    /** Asks the issuer something; a failure has a clause. */
+    /** Sends a request to the provider. A failure's message is a clause that can be embedded in a sentence. */
     Future<Buffer> ask(HttpMethod method, URI address, Map<String, String> headers, Buffer body) {
         KeyFetches running = fetches;
         return running == null
@@ -103,13 +107,13 @@ public final class Issuer {
                 : running.client().ask(method, address, headers, body);
     }
 
-    /** Judges the ID token of one login of a person, who has come back with it just now. */
+    /** Validates the ID token of a browser login that has just returned from the provider. */
     Future<TokenVerdict> judge(Context context, Secret token, String clientId, String nonce) {
         TokenCheck once = new TokenCheck(settings.rules().ofLogin(clientId, nonce), clock);
         return settled(context, () -> once.of(token, keys()));
     }
 
-    /** Whether a token that counted still does. */
+    /** Returns whether a previously accepted token is still valid. */
     public boolean counts(TokenOwner owner) {
         return check.counts(owner);
     }
@@ -123,7 +127,7 @@ public final class Issuer {
         return verdict;
     }
 
-    /** Why the issuer's keys cannot be had at the moment, as a sentence; empty when all is well. */
+    /** Returns an error message if the provider's keys cannot currently be fetched, otherwise empty. */
     public Optional<String> trouble() {
         KeyFetches running = fetches;
         return running == null ? Optional.empty() : running.trouble();

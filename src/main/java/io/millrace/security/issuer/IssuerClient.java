@@ -19,19 +19,24 @@ import java.util.concurrent.TimeUnit;
 import javax.net.ssl.TrustManagerFactory;
 
 /**
- * Asks an issuer over HTTP. It goes where it was sent and nowhere else: redirections are not followed. Thread-safe because its client is.
+ * The HTTP client for an identity provider. It contacts only the given URL and does not follow redirects. Thread-safe
+ * because the underlying client is.
  */
 final class IssuerClient {
-    /** Longest silence. */
+    /** The idle timeout. */
     private static final int TIMEOUT_MS = 5_000;
-    /** Longest time until an answer is there, for those that come byte by byte. */
+    /** The overall timeout, which bounds responses that trickle in byte by byte. */
     private static final int MOST_MS = 15_000;
 
     private static final int MAX_ANSWER_BYTES = 1 << 20;
 
     private final HttpClient client;
 
-    /** @param trust who vouches for the issuer's certificate; empty: those whom the JDK knows */
+    /**
+     * Creates a client.
+     *
+     * @param trust the trust store for the provider's certificate; empty for the JDK default
+     */
     IssuerClient(Vertx vertx, Optional<TrustManagerFactory> trust) {
         HttpClientOptions options =
                 new HttpClientOptions().setConnectTimeout(TIMEOUT_MS).setKeepAliveTimeout(5);
@@ -39,7 +44,9 @@ final class IssuerClient {
         client = vertx.createHttpClient(options);
     }
 
-    /** What an address answers with 200; any other answer is a failure with a clause. */
+    /**
+     * Returns the body of a 200 response. Any other status fails, with a message that can be embedded in a sentence.
+     */
     Future<Buffer> get(URI address) {
         return ask(HttpMethod.GET, address, Map.of(), Buffer.buffer());
     }
@@ -52,8 +59,8 @@ final class IssuerClient {
                 .setTimeout(TIMEOUT_MS)
                 .putHeader("Accept", "application/json");
         headers.forEach(options::putHeader);
-        // Read in the same step as the answer arrives in: whoever asks outside of an event loop could come too late for
-        // the body.
+        // Read the body in the same callback that receives the response: a caller outside an event loop could subscribe
+        // too late.
         return client.request(options)
                 .compose(request -> request.send(body).compose(IssuerClient::body))
                 .timeout(MOST_MS, TimeUnit.MILLISECONDS);
@@ -78,7 +85,7 @@ final class IssuerClient {
                         : Future.failedFuture("the server returned HTTP " + response.statusCode() + beginning(body)));
     }
 
-    /** Issuers say in their answer what they did not like. */
+    /** Providers explain a rejection in the response body. */
     private static String beginning(Buffer body) {
         String text =
                 body.getString(0, Math.min(200, body.length()), UTF_8.name()).replaceAll("\\s+", " ");

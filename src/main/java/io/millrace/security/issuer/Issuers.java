@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The issuers whose tokens count on the ports of a node; ports with the same settings share one. Confined to the start of the node. */
+/**
+ * The identity providers that a broker's listeners trust. Listeners with the same config share an instance. Confined to
+ * broker startup.
+ */
 public final class Issuers {
     private final Clock clock;
     private final Map<IssuerSettings, Issuer> issuers = new HashMap<>();
@@ -20,10 +23,10 @@ public final class Issuers {
     }
 
     /**
-     * The issuer that the settings of a port name, if they name one.
+     * Returns the provider configured for a listener, if any.
      *
-     * @throws IllegalArgumentException with a sentence about settings that cannot be used
-     * @throws UnusableKeysException with a sentence about the file of those who vouch for the issuer
+     * @throws IllegalArgumentException if the config is invalid
+     * @throws UnusableKeysException if the provider's trust store cannot be used
      */
     public Optional<Issuer> of(PortConfig port) throws UnusableKeysException {
         Optional<IssuerSettings> settings = IssuerSettings.of(port);
@@ -33,17 +36,17 @@ public final class Issuers {
         return settings.map(issuers::get);
     }
 
-    /** Has all of them tell their keys from now on. */
+    /** Starts fetching the keys of all providers. */
     public void start(Vertx vertx) {
         issuers.values().forEach(issuer -> issuer.start(vertx));
     }
 
-    /** Asks them no more. */
+    /** Stops fetching keys. */
     public void stop() {
         issuers.values().forEach(Issuer::stop);
     }
 
-    /** What is wrong with them, as sentences. */
+    /** Returns the providers' current error messages. */
     public List<String> troubles() {
         return issuers.values().stream()
                 .flatMap(issuer -> issuer.trouble().stream())

@@ -22,13 +22,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Fetches the keys of an issuer now and then, and keeps the last ones while it is away. Any thread may ask; what is under way is known to
- * one context alone.
+ * Refreshes an identity provider's JWKS periodically and keeps the last keys while the provider is unreachable.
+ * Thread-safe: the in-flight state is confined to one context.
  */
 final class KeyFetches {
     private static final Logger log = LoggerFactory.getLogger(KeyFetches.class);
 
-    /** How long a login waits for a key that may be a new one. */
+    /** How long authentication waits for a key that may be new. */
     private static final long PATIENCE_MS = 5_000;
 
     private final Vertx vertx;
@@ -37,7 +37,7 @@ final class KeyFetches {
     private final IssuerSettings settings;
     private final Clock clock;
     private final FetchPlan plan;
-    /** Those who wait for news. */
+    /** The callers waiting for the next refresh. */
     private final Set<Promise<Void>> waiting = new HashSet<>();
 
     private volatile KeySet keys = KeySet.NONE;

@@ -25,8 +25,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets people log in at an issuer by their browser: authorization code flow of OpenID Connect, with PKCE. Thread-safe; keeps nothing of
- * an attempt, so any node may finish it.
+ * Browser login at an identity provider, using the OpenID Connect authorization code flow with PKCE. Thread-safe. It
+ * keeps no per-attempt state, so any broker can complete an attempt.
  */
 public final class SignIn {
     private static final long ADDRESSES_COUNT_NANOS = Duration.ofHours(1).toNanos();
@@ -36,7 +36,7 @@ public final class SignIn {
     private final Clock clock;
     private volatile @Nullable Addresses addresses;
 
-    /** Where an issuer is asked for what. */
+    /** The provider's endpoints. */
     private record Addresses(URI authorization, URI token, long sinceNanos) {}
 
     SignIn(Issuer issuer, SignInSettings settings, Clock clock) {
@@ -45,7 +45,7 @@ public final class SignIn {
         this.clock = clock;
     }
 
-    /** Who asks for the login, for people. */
+    /** Returns the host that prompts for the login, for display. */
     public String host() {
         return settings.authorization()
                 .or(settings::discovery)
@@ -53,20 +53,20 @@ public final class SignIn {
                 .orElse("");
     }
 
-    /** Of the console as browsers know it; empty: as they ask for it. */
+    /** Returns the console's origin as browsers see it, or empty to derive it from the request. */
     public Optional<String> origin() {
         return settings.origin();
     }
 
-    /** How long a login lasts; 0: as long as its token. */
+    /** Returns the session lifetime; 0 means the lifetime of the token. */
     public long sessionMs() {
         return settings.sessionMs();
     }
 
     /**
-     * Where a browser is sent to log in.
+     * Returns the URL to which the browser is redirected to log in.
      *
-     * @param back where the issuer sends it afterwards
+     * @param back the redirect URI to which the provider returns the browser
      */
     public Future<String> page(LoginAttempt attempt, String back) {
         Map<String, String> question = new LinkedHashMap<>();
@@ -85,9 +85,9 @@ public final class SignIn {
     }
 
     /**
-     * Changes the code with which a browser came back into a token, and judges that.
+     * Exchanges the authorization code for a token and validates the token.
      *
-     * @param back as for {@link #page}
+     * @param back the same redirect URI as for {@link #page}
      */
     public Future<TokenVerdict> owner(Context context, LoginAttempt attempt, String back, Secret code) {
         Map<String, String> question = new HashMap<>(Map.of(

@@ -1,6 +1,6 @@
 /**
- * Asks issuers of tokens for their keys, and keeps them. Only addresses that the settings name are asked, whatever a token says. May use
- * common, config, security.keys, security.login and security.token.
+ * Fetches and caches the signing keys of identity providers. Only configured URLs are contacted, regardless of what a
+ * token contains. May use common, config, security.keys, security.login and security.token.
  */
 @NullMarked
 package io.millrace.security.issuer;

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * The authorities of a cluster, in the order of their file: the first one signs the certificates of nodes, and all are trusted. So a
- * new one takes an old one's place in three steps, and at no moment is there a node that others do not believe. Immutable.
+ * The CAs of a cluster, in file order. The first signs broker certificates, and all are trusted. A CA is therefore
+ * rotated in three steps, and all brokers trust each other throughout. Immutable.
  *
  * <pre>
  *   old ──added──► old, new ──moved to the front──► new, old ──old one removed──► new
@@ -23,10 +23,10 @@ public record AuthorityFile(List<CertificateAuthority> authorities) {
         authorities = List.copyOf(authorities);
     }
 
-    /** What {@link #next} has done, and the file afterwards. */
+    /** A description of the step that {@link #next} took, and the resulting file. */
     public record Step(String done, AuthorityFile file) {}
 
-    /** With one new authority. */
+    /** Creates a file with one new CA. */
     public static AuthorityFile create(Instant now) {
         return new AuthorityFile(List.of(newAuthority(now)));
     }
@@ -35,7 +35,7 @@ public record AuthorityFile(List<CertificateAuthority> authorities) {
         return CertificateAuthority.create(NAME + now, now, LIFETIME);
     }
 
-    /** Takes the next step to a new authority. */
+    /** Performs the next step of a CA rotation. */
     public Step next(Instant now) {
         if (authorities.size() == 1) {
             return new Step(
@@ -53,7 +53,7 @@ public record AuthorityFile(List<CertificateAuthority> authorities) {
                         new AuthorityFile(newestFirst));
     }
 
-    /** A secret, for a file that only its owner may read. */
+    /** Returns the file as PEM. It contains private keys, so only its owner may be able to read it. */
     public String secretPem() {
         return authorities.stream().map(CertificateAuthority::secretPem).collect(Collectors.joining());
     }

@@ -13,15 +13,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A key that signs certificates. Whoever has it can be anybody for those who trust it. Immutable.
+ * A CA that signs certificates. Anyone who holds its key can impersonate any identity to those who trust it. Immutable.
  *
- * @param identity the key of the authority and its certificate
+ * @param identity the CA's key and certificate
  */
 public record CertificateAuthority(Identity identity) {
-    /** For clocks that are behind. */
+    /** Certificates are backdated by this much to tolerate clock skew. */
     private static final Duration EARLIER = Duration.ofHours(24);
 
-    /** Makes an authority with a new key. */
+    /** Creates a CA with a new key. */
     public static CertificateAuthority create(String name, Instant now, Duration lifetime) {
         KeyPair keys = newKeys();
         CertificateForm form =
@@ -31,9 +31,9 @@ public record CertificateAuthority(Identity identity) {
     }
 
     /**
-     * Reads the authorities of a PEM text, each with its key and certificate, in the order of the keys.
+     * Reads the CAs from PEM text, each with its key and certificate, in the order of the keys.
      *
-     * @param origin names the text in messages
+     * @param origin identifies the text in error messages
      */
     public static List<CertificateAuthority> read(String origin, String pem) throws UnusableKeysException {
         List<CertificateAuthority> authorities = new ArrayList<>();
@@ -51,10 +51,10 @@ public record CertificateAuthority(Identity identity) {
     }
 
     /**
-     * Makes a key with a certificate that a server or a client may show.
+     * Issues a key and certificate for a server or client.
      *
-     * @param name of whoever it is for: the common name, and the only part of the subject
-     * @param addresses host names and IP addresses of a server; empty for a client
+     * @param name the common name, which is the only attribute of the subject
+     * @param addresses a server's host names and IP addresses; empty for a client
      */
     public Identity issue(String name, List<String> addresses, Instant now, Duration lifetime) {
         KeyPair keys = newKeys();
@@ -63,12 +63,12 @@ public record CertificateAuthority(Identity identity) {
         return new Identity(keys.getPrivate(), List.of(form.signBy(identity)));
     }
 
-    /** The certificate that others have to trust. */
+    /** Returns the certificate that peers must trust. */
     public X509Certificate certificate() {
         return identity.certificate();
     }
 
-    /** Certificate and key as PEM text: a secret, for a file that only its owner may read. */
+    /** Returns the certificate and private key as PEM, for a file that only its owner can read. */
     public String secretPem() {
         return Identity.pem(certificate()) + identity.keyPem();
     }
@@ -83,7 +83,7 @@ public record CertificateAuthority(Identity identity) {
         }
     }
 
-    /** Names the authority, never its key. */
+    /** Identifies the CA without revealing its key. */
     @Override
     public String toString() {
         return "CertificateAuthority[" + Identity.subject(certificate()) + "]";

@@ -19,9 +19,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/**
- * A certificate that is not signed yet (RFC 5280, version 3). Immutable.
- */
+/** An unsigned X.509 v3 certificate (RFC 5280). Immutable. */
 final class CertificateForm {
     private static final String COMMON_NAME = "2.5.4.3";
     private static final String KEY_ID = "2.5.29.14";
@@ -50,10 +48,10 @@ final class CertificateForm {
     private final List<byte[]> extensions;
 
     /**
-     * Fills it in.
+     * Creates an unsigned certificate.
      *
-     * @param subject in DER
-     * @param extensions in DER, each a sequence of its own
+     * @param subject DER-encoded
+     * @param extensions DER-encoded, one sequence each
      */
     private CertificateForm(byte[] subject, PublicKey key, Instant from, Instant until, List<byte[]> extensions) {
         this.subject = subject;
@@ -98,12 +96,12 @@ final class CertificateForm {
         return Der.sequence(Der.objectId(id), Der.octets(value));
     }
 
-    /** One that whoever does not understand it may not pass over. */
+    /** Encodes a critical extension, which a verifier must not ignore. */
     private static byte[] required(String id, byte[] value) {
         return Der.sequence(Der.objectId(id), Der.yes(), Der.octets(value));
     }
 
-    /** Tells the keys of an authority apart that has had several. */
+    /** Returns the key identifier, which distinguishes the successive keys of a CA. */
     private static byte[] keyId(PublicKey key) {
         try {
             return MessageDigest.getInstance("SHA-1").digest(key.getEncoded());
@@ -112,7 +110,7 @@ final class CertificateForm {
         }
     }
 
-    /** The certificate of an authority, which vouches for itself. */
+    /** Returns a self-signed CA certificate. */
     X509Certificate signBy(PrivateKey own) {
         return sign(subject, keyId(key), own);
     }

@@ -5,7 +5,7 @@ import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/** Writes values in DER, the encoding of keys and certificates: a tag, a length, the content. */
+/** Encodes values in DER, the tag-length-value encoding of keys and certificates. */
 final class Der {
     static final int INTEGER = 0x02;
     static final int BIT_STRING = 0x03;
@@ -56,12 +56,12 @@ final class Der {
         return value(OCTET_STRING, content);
     }
 
-    /** Whole bytes as a string of bits. */
+    /** Encodes whole bytes as a BIT STRING. */
     static byte[] bits(byte[] content) {
         return value(BIT_STRING, new byte[] {0}, content);
     }
 
-    /** A few flags as a string of bits; {@code unused} of the last ones do not count. */
+    /** Encodes flags as a BIT STRING whose last {@code unused} bits are padding. */
     static byte[] flags(int flags, int unused) {
         return value(BIT_STRING, new byte[] {(byte) unused, (byte) flags});
     }
@@ -78,17 +78,17 @@ final class Der {
         return value(UTF8_STRING, text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** A value that its number in the surrounding sequence says the meaning of. */
+    /** Encodes a primitive value with a context-specific tag. */
     static byte[] tagged(int number, byte[] content) {
         return value(CONTEXT | number, content);
     }
 
-    /** As above, around other values. */
+    /** Encodes a constructed value with a context-specific tag. */
     static byte[] wrapped(int number, byte[]... parts) {
         return value(CONTEXT | CONSTRUCTED | number, parts);
     }
 
-    /** An object identifier such as {@code 2.5.4.3}. */
+    /** Encodes an object identifier such as {@code 2.5.4.3}. */
     static byte[] objectId(String dotted) {
         String[] numbers = dotted.split("[.]", -1);
         ByteArrayOutputStream out = new ByteArrayOutputStream();

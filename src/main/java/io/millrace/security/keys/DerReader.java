@@ -3,9 +3,9 @@ package io.millrace.security.keys;
 import java.math.BigInteger;
 import java.util.Arrays;
 
-/** Reads values in DER one after the other. Confined to whoever reads; fails with {@link MalformedDer} at what is none. */
+/** Reads DER values sequentially. Not thread-safe. Throws {@link MalformedDer} on invalid input. */
 final class DerReader {
-    /** The bytes are not DER, or not what they were taken for. */
+    /** Thrown if the input is not DER or does not have the expected structure. */
     static final class MalformedDer extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -36,7 +36,7 @@ final class DerReader {
         return hasMore() && (bytes[position] & 0xff) == tag;
     }
 
-    /** The values inside of the next one, which has this tag. */
+    /** Returns a reader for the contents of the next value, which must have this tag. */
     DerReader enter(int tag) {
         if (!nextIs(tag)) {
             throw new MalformedDer("expected a value of type " + tag + " at byte " + position);
@@ -78,7 +78,7 @@ final class DerReader {
         return enter(tag).rest();
     }
 
-    /** What is left, as it is. */
+    /** Returns the remaining bytes unparsed. */
     byte[] rest() {
         return Arrays.copyOfRange(bytes, position, end);
     }
@@ -87,7 +87,7 @@ final class DerReader {
         return new BigInteger(read(Der.INTEGER)).intValueExact();
     }
 
-    /** An object identifier in its dotted form. */
+    /** Reads an object identifier and returns its dotted form. */
     String objectId() {
         DerReader id = enter(Der.OBJECT_ID);
         int first = id.next();

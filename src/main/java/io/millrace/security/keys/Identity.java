@@ -11,16 +11,16 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Who somebody is in TLS: a private key and its certificates. Immutable.
+ * A TLS identity: a private key and its certificate chain. Immutable.
  *
- * @param chain the certificate of the key, then that of whoever signed it, and so on; never empty
+ * @param chain the key's certificate, followed by those of its issuers; never empty
  */
 public record Identity(PrivateKey key, List<X509Certificate> chain) {
     public Identity {
         chain = List.copyOf(chain);
     }
 
-    /** Finds the certificate of a key among others, and those that vouch for it. */
+    /** Finds the key's certificate among the given ones and builds its chain. */
     static Identity of(String origin, PrivateKey key, List<X509Certificate> certificates) throws UnusableKeysException {
         for (X509Certificate certificate : certificates) {
             if (fits(key, certificate.getPublicKey())) {
@@ -48,7 +48,7 @@ public record Identity(PrivateKey key, List<X509Certificate> chain) {
         return chain;
     }
 
-    /** Whether the two are a pair: what the one signs, the other confirms. */
+    /** Returns whether the keys are a pair, by signing with one and verifying with the other. */
     static boolean fits(PrivateKey key, PublicKey publicKey) {
         if (!key.getAlgorithm().equals(publicKey.getAlgorithm())) {
             return false;
@@ -76,22 +76,22 @@ public record Identity(PrivateKey key, List<X509Certificate> chain) {
         };
     }
 
-    /** The certificate of the key. */
+    /** Returns the leaf certificate. */
     public X509Certificate certificate() {
         return chain.get(0);
     }
 
-    /** The key as PEM text, not encrypted; for a file that only its owner may read, or for a library that takes nothing else. */
+    /** Returns the key as unencrypted PEM, for an owner-only file or a library that accepts no other format. */
     public String keyPem() {
         return new PemBlock("PRIVATE KEY", key.getEncoded()).text();
     }
 
-    /** The certificates as PEM text. */
+    /** Returns the certificate chain as PEM. */
     public String certificatesPem() {
         return chain.stream().map(Identity::pem).collect(Collectors.joining());
     }
 
-    /** One certificate as PEM text. */
+    /** Encodes one certificate as PEM. */
     public static String pem(X509Certificate certificate) {
         try {
             return new PemBlock("CERTIFICATE", certificate.getEncoded()).text();
@@ -100,12 +100,12 @@ public record Identity(PrivateKey key, List<X509Certificate> chain) {
         }
     }
 
-    /** The name of a certificate's owner as RFC 2253 writes it. */
+    /** Returns a certificate's subject in RFC 2253 format. */
     public static String subject(X509Certificate certificate) {
         return certificate.getSubjectX500Principal().getName();
     }
 
-    /** Names the owner, never the key. */
+    /** Identifies the subject without revealing the key. */
     @Override
     public String toString() {
         return "Identity[" + subject(certificate()) + "]";

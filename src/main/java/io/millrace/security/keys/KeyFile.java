@@ -16,8 +16,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The bytes of a file of keys or certificates. Its form is seen from its first bytes, because the type that people give with it is
- * often that of another file. Immutable.
+ * The contents of a key store or certificate file. The format is detected from the first bytes, because the configured
+ * type is often wrong. Immutable.
  */
 final class KeyFile {
     private static final String PEM = "PEM";
@@ -30,10 +30,10 @@ final class KeyFile {
     private final byte[] bytes;
 
     /**
-     * Takes over the bytes.
+     * Takes ownership of the bytes.
      *
-     * @param origin names the file in messages
-     * @param prefix of the config keys that messages name
+     * @param origin identifies the file in error messages
+     * @param prefix the prefix of the config keys named in error messages
      */
     KeyFile(String origin, String prefix, String type, Secret password, byte[] bytes) {
         this.origin = origin;
@@ -115,7 +115,7 @@ final class KeyFile {
             try {
                 return store(form, new char[0]);
             } catch (IOException otherPassword) {
-                return store(form, null); // What is not encrypted can be read without.
+                return store(form, null); // Unencrypted content can be read without a password.
             }
         } catch (IOException | GeneralSecurityException unreadable) {
             boolean wrongPassword = unreadable.getCause() instanceof GeneralSecurityException;

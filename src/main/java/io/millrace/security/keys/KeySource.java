@@ -9,16 +9,16 @@ import java.security.cert.X509Certificate;
 import java.util.List;
 
 /**
- * Where keys or trusted certificates are, in the terms of Kafka's {@code ssl.keystore.*} and {@code ssl.truststore.*}: a file in the
- * form of JKS, PKCS12 or PEM, or PEM texts in the config itself. Immutable.
+ * The location of keys or trusted certificates, as given by Kafka's {@code ssl.keystore.*} and {@code ssl.truststore.*}
+ * configs: a JKS, PKCS12 or PEM file, or inline PEM. Immutable.
  *
- * @param prefix of the config keys that messages name, such as {@code ssl.keystore}
- * @param type of the file, where the JDK knows it and its bytes do not tell; else of no importance
- * @param location of the file; empty when there is none
- * @param password of the file; a PEM file has none
- * @param keyPassword of the private key; empty: the password of the file
- * @param key a private key as PEM text; empty when there is none
- * @param certificates as PEM text: the chain of the key, or those to trust; empty when there are none
+ * @param prefix the prefix of the config keys named in error messages, such as {@code ssl.keystore}
+ * @param type the file type; used only if the JDK supports it and the format cannot be detected
+ * @param location the file path; empty if there is no file
+ * @param password the file's password; a PEM file has none
+ * @param keyPassword the private key's password; empty to use the file's password
+ * @param key an inline PEM private key; empty if there is none
+ * @param certificates inline PEM certificates, either the key's chain or the trusted CAs; empty if there are none
  */
 public record KeySource(
         String prefix,
@@ -28,7 +28,7 @@ public record KeySource(
         Secret keyPassword,
         Secret key,
         String certificates) {
-    /** A file whose keys have the same password as itself. */
+    /** Returns a source for a file whose keys use the file's password. */
     public static KeySource file(String prefix, Path location, Secret password) {
         return new KeySource(prefix, "", location.toString(), password, Secret.NONE, Secret.NONE, "");
     }
@@ -37,7 +37,7 @@ public record KeySource(
         return location.isEmpty() && key.isEmpty() && certificates.isEmpty();
     }
 
-    /** All private keys with their certificates; at least one. */
+    /** Returns all private keys with their certificates. Never empty. */
     public List<Identity> identities() throws UnusableKeysException {
         List<Identity> identities = location.isEmpty() ? pasted() : keyFile().identities(keyPassword.or(password));
         if (identities.isEmpty()) {
@@ -60,7 +60,7 @@ public record KeySource(
         return PemText.of(prefix + ".key", key.reveal()).identities(keyPassword.or(password), chain);
     }
 
-    /** All certificates to trust; at least one. */
+    /** Returns all trusted certificates. Never empty. */
     public List<X509Certificate> authorities() throws UnusableKeysException {
         List<X509Certificate> found = location.isEmpty()
                 ? PemText.of(prefix + ".certificates", certificates).certificates()
@@ -84,11 +84,11 @@ public record KeySource(
     }
 
     private String origin() {
-        String key = prefix.endsWith("store") ? prefix + ".location" : prefix; // Some files have a key of their own.
+        String key = prefix.endsWith("store") ? prefix + ".location" : prefix; // Some files have their own config key.
         return location.isEmpty() ? prefix : "the file " + location + " (" + key + ")";
     }
 
-    /** Says where the keys are, never what they are. */
+    /** Describes the location without revealing the keys. */
     @Override
     public String toString() {
         return isEmpty() ? prefix + " (not set)" : origin();

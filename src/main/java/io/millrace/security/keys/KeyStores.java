@@ -10,17 +10,18 @@ import java.util.List;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.TrustManagerFactory;
 
-/** Keys and certificates in the shape in which the JDK and Netty take them. */
+/** Converts keys and certificates to the types that the JDK and Netty expect. */
 public final class KeyStores {
-    /** Guards nothing: the store never leaves the memory that the keys are in anyway. */
+    /** This password protects nothing: the store never leaves the memory that already holds the keys. */
     private static final char[] IN_MEMORY = "in-memory".toCharArray();
 
     private KeyStores() {}
 
     /**
-     * What a server or client shows of itself. Of several identities the one is taken whose algorithm the other side knows.
+     * Returns the key managers of a server or client. Of several identities, one whose algorithm the peer supports is
+     * chosen.
      *
-     * <p>The algorithm is SunX509, which decrypts the keys once; PKIX does it with each connection, for 20 ms.
+     * <p>Uses SunX509, which decrypts the keys once. PKIX decrypts them for every connection, which takes 20 ms.
      */
     public static KeyManagerFactory keyManagers(List<Identity> identities) throws UnusableKeysException {
         try {
@@ -38,7 +39,7 @@ public final class KeyStores {
         }
     }
 
-    /** What a server or client believes: whatever one of these has signed. */
+    /** Returns trust managers that accept any certificate signed by one of these CAs. */
     public static TrustManagerFactory trustManagers(List<X509Certificate> authorities) throws UnusableKeysException {
         try {
             KeyStore store = empty();

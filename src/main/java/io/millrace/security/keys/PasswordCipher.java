@@ -16,8 +16,8 @@ import javax.crypto.spec.PBEKeySpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Decrypts private keys with a password. What openssl writes today (PBES2) is read here, because the JDK knows only some of its
- * ciphers and not by this name; what came before it is left to the JDK. Immutable.
+ * Decrypts password-protected private keys. PBES2, OpenSSL's current format, is handled here because the JDK supports
+ * only some of its ciphers, and not under that name. Older schemes are delegated to the JDK. Immutable.
  */
 final class PasswordCipher {
     private static final String PBES2 = "1.2.840.113549.1.5.13";
@@ -41,13 +41,13 @@ final class PasswordCipher {
             "AES-256-CBC", new Mode("AES", 32),
             "DES-EDE3-CBC", TRIPLE_DES);
 
-    /** More rounds than anybody uses would only keep a node from starting. */
+    /** An unrealistically high iteration count would only block broker startup. */
     private static final int MAX_ROUNDS = 100_000_000;
 
     private final String origin;
     private final Secret password;
 
-    /** A cipher and the length of its key. */
+    /** A cipher and its key length. */
     private record Mode(String cipher, int keyBytes) {
         byte[] decrypt(byte[] key, byte[] start, byte[] encrypted) throws GeneralSecurityException {
             Cipher decryption = Cipher.getInstance(cipher + "/CBC/PKCS5Padding");
@@ -114,7 +114,10 @@ final class PasswordCipher {
         }
     }
 
-    /** Decrypts what openssl wrote before PKCS#8: the header names cipher and start, the key is a chain of MD5 sums. */
+    /**
+     * Decrypts OpenSSL's legacy format that predates PKCS#8. The header gives the cipher and IV, and the key is derived
+     * from chained MD5 digests.
+     */
     byte[] decryptOldForm(String header, byte[] encrypted) throws GeneralSecurityException, UnusableKeysException {
         String[] parts = header.split(",", 2);
         Mode mode = OLD_MODES.get(parts[0].trim());

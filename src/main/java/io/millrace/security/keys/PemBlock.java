@@ -14,10 +14,10 @@ final class PemBlock {
     private final byte[] content;
 
     /**
-     * Takes over the content.
+     * Takes ownership of the content.
      *
-     * @param label the words behind BEGIN
-     * @param headers lines such as {@code DEK-Info} of keys that openssl encrypted in its old way
+     * @param label the label after BEGIN
+     * @param headers the headers of OpenSSL's legacy encrypted keys, such as {@code DEK-Info}
      */
     PemBlock(String label, Map<String, String> headers, byte[] content) {
         this.label = label;
@@ -49,7 +49,7 @@ final class PemBlock {
         return label.endsWith("PRIVATE KEY");
     }
 
-    /** The block as text, which ends with a new line. */
+    /** Returns the block as text, with a trailing newline. */
     String text() {
         String lines = Base64.getMimeEncoder(LINE_LENGTH, new byte[] {'\n'}).encodeToString(content);
         return "-----BEGIN " + label + "-----\n" + lines + "\n-----END " + label + "-----\n";

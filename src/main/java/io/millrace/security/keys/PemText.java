@@ -17,10 +17,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The blocks of a PEM text. Whatever stands between them is passed over, as openssl writes descriptions there. Immutable.
+ * The blocks of a PEM text. Text between blocks is ignored, because OpenSSL writes descriptions there. Immutable.
  *
- * <p>Reads what people paste into a config value, too: lines that were joined with blanks, or whose ends are written as
- * {@code \n}.
+ * <p>Also accepts PEM pasted into a config value, with lines joined by spaces or by a literal {@code \n}.
  */
 public final class PemText {
     private static final Pattern BEGIN = Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----");
@@ -35,9 +34,9 @@ public final class PemText {
     }
 
     /**
-     * Reads a text.
+     * Parses PEM text.
      *
-     * @param origin names the text in messages: a file or a config key
+     * @param origin the file or config key, for error messages
      */
     public static PemText of(String origin, String text) throws UnusableKeysException {
         String lines = text.replace("\\n", "\n").replace("\\r", "");
@@ -60,7 +59,7 @@ public final class PemText {
         return new PemText(origin, blocks);
     }
 
-    /** Reads the bytes of a file, in UTF-8 or, with a byte-order mark, UTF-16. */
+    /** Parses a file's bytes as UTF-8, or as UTF-16 if there is a byte-order mark. */
     static PemText of(String origin, byte[] bytes) throws UnusableKeysException {
         return of(origin, new String(bytes, charset(bytes)));
     }
@@ -89,7 +88,7 @@ public final class PemText {
         }
     }
 
-    /** All certificates, in the order of the text. */
+    /** Returns all certificates in order of appearance. */
     public List<X509Certificate> certificates() throws UnusableKeysException {
         List<X509Certificate> certificates = new ArrayList<>();
         for (PemBlock block : blocks) {
@@ -110,12 +109,12 @@ public final class PemText {
         }
     }
 
-    /** Each private key with the certificates that lead from its own one to its authority, as far as the text has them. */
+    /** Returns each private key with as much of its certificate chain as the text contains. */
     public List<Identity> identities(Secret password) throws UnusableKeysException {
         return identities(password, certificates());
     }
 
-    /** As above, with certificates that stand elsewhere. */
+    /** Returns each private key with its chain, built from certificates supplied separately. */
     List<Identity> identities(Secret password, List<X509Certificate> certificates) throws UnusableKeysException {
         List<Identity> identities = new ArrayList<>();
         for (PemBlock block : blocks) {
@@ -127,7 +126,7 @@ public final class PemText {
         return identities;
     }
 
-    /** Names the blocks, never what is in them. */
+    /** Lists the blocks without revealing their content. */
     @Override
     public String toString() {
         return origin + blocks;

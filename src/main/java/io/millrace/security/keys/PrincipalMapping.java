@@ -8,24 +8,24 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Names for the owners of certificates, by Kafka's {@code ssl.principal.mapping.rules}: {@code RULE:pattern/replacement/}, with
- * {@code L} or {@code U} behind it for lower or upper case, or {@code DEFAULT} for the subject as it is. The first whose pattern
- * fits the whole subject counts. Immutable.
+ * Maps certificate subjects to principal names according to Kafka's {@code ssl.principal.mapping.rules}. A rule is
+ * either {@code RULE:pattern/replacement/}, optionally followed by {@code L} or {@code U} for lowercase or uppercase,
+ * or {@code DEFAULT} for the unchanged subject. The first rule that matches the whole subject applies. Immutable.
  */
 public final class PrincipalMapping {
-    /** Up to the next slash without a backslash before it. */
+    /** Matches up to the next unescaped slash. */
     private static final String PART = "((?:\\\\.|[^\\\\/])*+)/";
 
     private static final Pattern RULE = Pattern.compile("RULE:" + PART + PART + "([LU]?)|DEFAULT|", Pattern.DOTALL);
     private static final Pattern SEPARATOR = Pattern.compile("\\s*(,\\s*|$)");
     private static final Pattern REFERENCE = Pattern.compile("\\\\.|\\$([1-9])", Pattern.DOTALL);
 
-    /** The subject as it is. */
+    /** Uses the subject unchanged. */
     public static final PrincipalMapping DEFAULT = of("DEFAULT");
 
     private final List<Rule> rules;
 
-    /** One rule; without a pattern it takes every subject as it is. */
+    /** A mapping rule. Without a pattern, it accepts every subject unchanged. */
     private record Rule(Optional<Pattern> pattern, String replacement, String letterCase) {
         Optional<String> name(String subject) {
             if (pattern.isEmpty()) {
@@ -50,9 +50,9 @@ public final class PrincipalMapping {
     }
 
     /**
-     * Reads rules that are separated by commas.
+     * Parses comma-separated rules.
      *
-     * @throws IllegalArgumentException with a sentence about the first one that is none
+     * @throws IllegalArgumentException describing the first invalid rule
      */
     public static PrincipalMapping of(String text) {
         String rest = text.trim();
@@ -91,7 +91,7 @@ public final class PrincipalMapping {
         }
     }
 
-    /** A reference to a group that the pattern does not have is text, as for Kafka. */
+    /** As in Kafka, a reference to a group that the pattern does not have is treated as a literal. */
     private static String withLiteralDollars(String replacement, int groupCount) {
         return REFERENCE.matcher(replacement).replaceAll(found -> {
             boolean missing = found.group(1) != null && Integer.parseInt(found.group(1)) > groupCount;
@@ -99,7 +99,7 @@ public final class PrincipalMapping {
         });
     }
 
-    /** The name of whoever has a certificate with this subject (RFC 2253); empty when no rule fits it. */
+    /** Returns the principal name for an RFC 2253 subject, or empty if no rule matches. */
     public Optional<String> name(String subject) {
         return rules.stream().flatMap(rule -> rule.name(subject).stream()).findFirst();
     }

@@ -10,17 +10,17 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Files that only their owner may read, from their first byte on. Stateless. */
+/** Creates files that are readable only by their owner from the moment of creation. Stateless. */
 public final class PrivateFiles {
     private PrivateFiles() {}
 
-    /** Replaces a file as a whole: a full disk or a power cut leaves the old one. */
+    /** Replaces a file atomically: a full disk or power loss leaves the old content. */
     public static void write(Path file, String text) throws IOException {
         FileReplacement.write(
                 file, StandardCharsets.UTF_8.encode(text), FileReplacement.Durability.FULL, only(file, "rw-------"));
     }
 
-    /** Makes an empty file where there is none. */
+    /** Creates an empty file if it does not exist. */
     public static void create(Path file) throws IOException {
         if (Files.notExists(file)) {
             Files.createFile(file, only(file, "rw-------"));
@@ -28,7 +28,7 @@ public final class PrivateFiles {
         }
     }
 
-    /** Makes a directory, or takes the files away that a start has left there when it was cut short. */
+    /** Creates a directory, or deletes the files that an interrupted startup left in it. */
     public static void emptyDirectory(Path directory) throws IOException {
         if (Files.exists(directory)) {
             try (Stream<Path> files = Files.list(directory)) {

@@ -11,8 +11,8 @@ import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.Map;
 
 /**
- * Reads the private keys that PEM texts hold: PKCS#8, plain or encrypted, and what openssl wrote before it, PKCS#1 for RSA and SEC 1
- * for elliptic curves. Immutable.
+ * Parses PEM private keys: PKCS#8, plain or encrypted, and OpenSSL's legacy formats, PKCS#1 for RSA and SEC 1 for
+ * elliptic curves. Immutable.
  */
 final class PrivateKeyForms {
     private static final String RSA = "1.2.840.113549.1.1.1";

@@ -1,6 +1,8 @@
 package io.millrace.security.keys;
 
-/** Keys or certificates cannot be used; the message is written for a person and says which, why and what to do. */
+/**
+ * Thrown if keys or certificates cannot be used. The message is user-facing and says which ones, why, and what to do.
+ */
 public final class UnusableKeysException extends Exception {
     private static final long serialVersionUID = 1L;
 

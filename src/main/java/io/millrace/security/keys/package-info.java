@@ -1,6 +1,6 @@
 /**
- * Keys and certificates in the forms in which people have them, and an authority that makes them. Pure: depends only on {@code
- * common}, and on what the JDK has.
+ * Reads keys and certificates in the common formats, and provides a CA that issues them. Pure: depends only on {@code
+ * common} and the JDK.
  */
 @NullMarked
 package io.millrace.security.keys;

@@ -9,12 +9,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Which logins of browsers are over before their time, since somebody has logged out: all of the same owner that end by themselves no later
- * than the one that was ended, so that one number is enough. An entry is needed no longer than that login would have lasted. Immutable.
+ * The browser sessions revoked by logout. A logout revokes all sessions of the same owner that expire no later than the
+ * logged-out one, so one timestamp per owner is enough. An entry is needed only until that session would have expired.
+ * Immutable.
  *
- * <p>An owner is a kind of login and a name: logins for which an issuer vouches may not last as long as others.
+ * <p>An owner is a login type plus a name, because sessions from an identity provider may have a different lifetime.
  *
- * @param untilMs by the code of an owner, which has one length for every name; under {@link #ALL} for everybody
+ * @param untilMs the cutoff by owner hash, which has a fixed length; the entry for {@link #ALL} applies to everyone
  */
 public record EndedSessions(Map<String, Long> untilMs) {
     public static final EndedSessions NONE = new EndedSessions(Map.of());
@@ -27,15 +28,15 @@ public record EndedSessions(Map<String, Long> untilMs) {
         untilMs = Map.copyOf(untilMs);
     }
 
-    /** The end of the last login of an owner that is over; a login that counts has a later one. */
+    /** Returns the expiry time of the owner's latest revoked session. A valid session expires later. */
     public long lastMs(String owner) {
         return Math.max(untilMs.getOrDefault(ALL, 0L), untilMs.getOrDefault(code(owner), 0L));
     }
 
     /**
-     * These and the logins of an owner up to one.
+     * Returns a copy that also revokes the owner's sessions up to the given one.
      *
-     * @param endMs when that one would have ended by itself
+     * @param endMs the time at which that session would have expired
      */
     public EndedSessions with(String owner, long endMs, long nowMs) {
         Map<String, Long> after = new HashMap<>(untilMs);
@@ -47,7 +48,9 @@ public record EndedSessions(Map<String, Long> untilMs) {
         return new EndedSessions(after);
     }
 
-    /** Where too many have logged out, others have to log in again: better than that somebody's old login comes back. */
+    /**
+     * After too many logouts, other users must log in again. That is safer than letting a revoked session become valid.
+     */
     private static void forgetHalf(Map<String, Long> after) {
         List<Map.Entry<String, Long>> first = after.entrySet().stream()
                 .sorted(Map.Entry.comparingByValue(Comparator.naturalOrder()))

@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * How often addresses failed to log in lately: each failure doubles what the next one waits. Thread-safe. Bounded: when it is full, it
- * forgets all.
+ * Tracks recent authentication failures by address. Each failure doubles the delay of the next one. Thread-safe.
+ * Bounded: cleared when full.
  */
 public final class FailedLogins {
     private static final long REMEMBERED_NANOS = Duration.ofMinutes(1).toNanos();
@@ -19,7 +19,7 @@ public final class FailedLogins {
     private final int delayMs;
     private final Map<String, Failures> addresses = new ConcurrentHashMap<>();
 
-    /** Failures of one address in a row. */
+    /** The consecutive failures of one address. */
     private record Failures(int count, long lastNanos) {}
 
     public FailedLogins(Clock clock, int delayMs) {
@@ -27,7 +27,7 @@ public final class FailedLogins {
         this.delayMs = delayMs;
     }
 
-    /** Notes a failure and says how long its answer has to wait. */
+    /** Records a failure and returns how long to delay the response. */
     public int failed(String address) {
         if (addresses.size() >= MAX_ADDRESSES) {
             addresses.clear();

@@ -16,11 +16,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Logins of people for whom an issuer vouches and not the cluster, in the form in which browsers keep them: {@code ~name~group~group.end.signature}.
- * Signed with the secret of the cluster, so that every node takes them. Thread-safe because the users are.
+ * Browser sessions of users authenticated by an identity provider rather than by the cluster. The cookie format is
+ * {@code ~name~group~group.end.signature}. It is signed with the cluster secret, so every broker accepts it.
+ * Thread-safe because the user store is.
  */
 public final class GuestSessions {
-    /** Browsers throw away cookies beyond 4,096 bytes. */
+    /** Browsers discard cookies larger than 4,096 bytes. */
     private static final int MAX_CHARS = 3_800;
 
     private static final Pattern FORM = Pattern.compile("(~[\\w~-]{1,4000})\\.([0-9]{1,18})\\.([0-9a-f]{64})");
@@ -28,13 +29,13 @@ public final class GuestSessions {
     private final Supplier<Users> users;
     private final Clock clock;
 
-    /** Somebody who was let in. */
+    /** A user authenticated by the identity provider. */
     public record Guest(String name, Set<String> groups, long endMs) {
         public Guest {
             groups = Set.copyOf(groups);
         }
 
-        /** Whose logins are over with it, as {@link EndedSessions} has it. */
+        /** Returns the owner key under which {@link EndedSessions} revokes this session. */
         public String owner() {
             return "guest " + name;
         }
@@ -46,10 +47,10 @@ public final class GuestSessions {
     }
 
     /**
-     * Somebody who has just been let in.
+     * Creates the session of a user who has just authenticated.
      *
-     * @param tokenEndMs until when the issuer vouches for it
-     * @param sessionMs how long the login lasts; 0: until then
+     * @param tokenEndMs the expiry time of the provider's token
+     * @param sessionMs the session lifetime; 0 to expire with the token
      */
     public Guest guest(String name, Set<String> groups, long tokenEndMs, long sessionMs) {
         Guest guest = new Guest(name, groups, sessionMs == 0 ? tokenEndMs : clock.nowMs() + sessionMs);
@@ -57,12 +58,12 @@ public final class GuestSessions {
         return guest.endMs() > endedMs ? guest : new Guest(name, groups, endedMs + 1);
     }
 
-    /** Time for which a browser may keep the login. */
+    /** Returns how long the browser may keep the session cookie. */
     public long leftSeconds(Guest guest) {
         return Math.max(1, (guest.endMs() - clock.nowMs()) / 1000);
     }
 
-    /** A token for somebody who has just logged in; empty when there is no room for all groups. */
+    /** Issues a session token, or returns empty if the groups do not fit in it. */
     public Optional<Secret> issue(Guest guest) {
         List<String> names = new ArrayList<>(List.of(guest.name()));
         names.addAll(new TreeSet<>(guest.groups()));
@@ -75,7 +76,7 @@ public final class GuestSessions {
                 : Optional.of(Secret.of(signed + "." + signature(signed).reveal()));
     }
 
-    /** Whose token this is; empty when it counts for nobody. */
+    /** Returns the user of a session token, or empty if the token is invalid. */
     public Optional<Guest> guest(Secret token) {
         Matcher parts = FORM.matcher(token.reveal());
         if (!parts.matches() || users.get().secret().isEmpty()) {
@@ -95,7 +96,7 @@ public final class GuestSessions {
                 .filter(this::stands);
     }
 
-    /** Whether somebody who was let in still is. */
+    /** Returns whether the session is still valid. */
     public boolean stands(Guest guest) {
         return clock.nowMs() < guest.endMs()
                 && guest.endMs() > users.get().ended().lastMs(guest.owner());

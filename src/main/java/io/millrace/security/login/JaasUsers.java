@@ -7,8 +7,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The users in a {@code sasl.jaas.config} of Kafka: {@code …PlainLoginModule required user_ann="password";}. Nothing is loaded by name,
- * so other modules mean nothing here. Stateless.
+ * Parses the users in a Kafka {@code sasl.jaas.config}: {@code …PlainLoginModule required user_ann="password";}. No
+ * class is loaded by name, so other login modules have no meaning here. Stateless.
  */
 public final class JaasUsers {
     private static final Pattern MODULE =
@@ -20,9 +20,9 @@ public final class JaasUsers {
     private JaasUsers() {}
 
     /**
-     * Reads the passwords by user name.
+     * Returns the passwords by user name.
      *
-     * @throws IllegalArgumentException with a sentence, without any password, when the text is not of that form
+     * @throws IllegalArgumentException if the text is malformed; the message contains no password
      */
     public static Map<String, Secret> of(Secret text) {
         if (text.isEmpty()) {
@@ -36,7 +36,7 @@ public final class JaasUsers {
         }
         String name = module.group(1);
         if (name.endsWith(".OAuthBearerLoginModule")) {
-            return Map.of(); // Nobody's password: an issuer vouches for those who come with its tokens.
+            return Map.of(); // No passwords here: the identity provider authenticates the bearers of its tokens.
         }
         if (!name.endsWith(".PlainLoginModule") && !name.endsWith(".ScramLoginModule")) {
             throw new IllegalArgumentException("login module " + name

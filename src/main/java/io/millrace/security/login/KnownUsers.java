@@ -8,10 +8,10 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Users of the cluster and those that the config of a listener names. Thread-safe.
+ * The cluster's users combined with those in a listener's config. Thread-safe.
  *
- * @param cluster asked each time
- * @param passwords of the config, by name
+ * @param cluster supplies the cluster's current users; called on every use
+ * @param passwords the passwords from the config, by user name
  */
 public record KnownUsers(Supplier<Users> cluster, Map<String, Secret> passwords) implements UserDirectory {
     private static final String OWN_SECRET = new BigInteger(256, new SecureRandom()).toString();

@@ -1,10 +1,10 @@
 package io.millrace.security.login;
 
-/** The server's side of one login. Used by one thread at a time, for one message after the other. */
+/** The server side of one SASL exchange. Used by one thread at a time, with messages in sequence. */
 public interface LoginExchange {
-    /** Answers a message of the client. */
+    /** Evaluates a client message and returns the next step. */
     LoginStep answer(String message);
 
-    /** Whether an answer may take milliseconds, which an event loop has not. */
+    /** Returns whether a step may take milliseconds, which is too long for an event loop. */
     boolean isSlow();
 }

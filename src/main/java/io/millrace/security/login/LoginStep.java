@@ -3,9 +3,9 @@ package io.millrace.security.login;
 import java.util.Optional;
 import java.util.Set;
 
-/** What a server answers to a message of somebody who logs in. Texts are sent as UTF-8. Immutable. */
+/** The server's response to one message of a SASL exchange. Strings are sent as UTF-8. Immutable. */
 public sealed interface LoginStep {
-    /** Goes on: the client has to answer this. */
+    /** The exchange continues: the client must respond to this challenge. */
     record Challenge(String message) implements LoginStep {
         @Override
         public String toString() {
@@ -14,12 +14,13 @@ public sealed interface LoginStep {
     }
 
     /**
-     * The client is who it says.
+     * Authentication succeeded.
      *
-     * @param groups of which the user is by whoever vouches for it, such as an issuer of tokens; by name
-     * @param lifetimeMs how long that still counts; 0 for ever
-     * @param token id of the delegation token that the client has shown instead of a password; empty as a rule
-     * @param message the last one
+     * @param groups the names of the user's groups, as reported by the authenticating party, such as an identity
+     *     provider
+     * @param lifetimeMs how long the authentication remains valid; 0 for no limit
+     * @param token the ID of the delegation token that the client used instead of a password; normally empty
+     * @param message the final server message
      */
     record Done(String user, Set<String> groups, long lifetimeMs, Optional<String> token, String message)
             implements LoginStep {
@@ -35,7 +36,7 @@ public sealed interface LoginStep {
             this(user, groups, 0, message);
         }
 
-        /** A user of the cluster's own, who brings no groups. */
+        /** Creates the result for a user of the cluster, who has no groups. */
         public Done(String user, String message) {
             this(user, Set.of(), message);
         }
@@ -47,21 +48,22 @@ public sealed interface LoginStep {
     }
 
     /**
-     * Nobody is let in, which the mechanism has words of its own for: the client answers them, whatever it says, and is refused then.
+     * Authentication failed, and the mechanism has its own error message for that. The client responds to the message
+     * and is then rejected, whatever it sends.
      */
     record Objection(String message, Refused refusal) implements LoginStep {}
 
     /**
-     * What the exchange knows is not enough yet: ask it the same again when there is news.
+     * The exchange cannot decide yet. Retry the same message after the next update.
      *
-     * @param otherwise the answer if there is none
+     * @param otherwise the result if no update arrives
      */
     record Later(Objection otherwise) implements LoginStep {}
 
     /**
-     * Nobody is let in.
+     * Authentication failed.
      *
-     * @param reason for this node's own log, never for the client: it may tell who exists
+     * @param reason for the broker log only; never sent to the client, because it may reveal which users exist
      */
     record Refused(String user, String reason) implements LoginStep {}
 }

@@ -3,10 +3,10 @@ package io.millrace.security.login;
 import io.millrace.common.Secret;
 import java.security.SecureRandom;
 
-/** Makes passwords that nobody guesses and everybody can type. Stateless. */
+/** Generates passwords that are unguessable and easy to type. Stateless. */
 public final class NewPassword {
     private static final int LENGTH = 24;
-    /** Without those that look alike. */
+    /** Excludes characters that look alike. */
     private static final String LETTERS = "abcdefghijkmnpqrstuvwxyzABCDEFGHJKLMNPQRSTUVWXYZ23456789";
 
     private NewPassword() {}

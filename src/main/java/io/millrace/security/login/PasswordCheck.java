@@ -13,8 +13,9 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Checks names and passwords, for PLAIN and HTTP Basic. Thread-safe. Hashing a password takes milliseconds, so one that was right is
- * remembered for five minutes, as long as the user's credential is the same: not itself, but its code under a key of this process.
+ * Verifies user names and passwords for SASL/PLAIN and HTTP Basic. Thread-safe. Hashing takes milliseconds, so a
+ * correct password is cached for five minutes, provided that the user's credential does not change. The cache holds a
+ * MAC under a per-process key, never the password itself.
  */
 public final class PasswordCheck {
     private static final long REMEMBERED_NANOS = Duration.ofMinutes(5).toNanos();
@@ -25,7 +26,7 @@ public final class PasswordCheck {
     private final byte[] key = new byte[32];
     private final Map<String, Remembered> remembered = new ConcurrentHashMap<>();
 
-    /** A password that was right. */
+    /** A cached successful verification. */
     private record Remembered(Secret code, ScramCredential credential, long untilNanos) {}
 
     public PasswordCheck(UserDirectory users, Clock clock) {
@@ -34,7 +35,7 @@ public final class PasswordCheck {
         new SecureRandom().nextBytes(key);
     }
 
-    /** Whether this user has this password; may take milliseconds. */
+    /** Returns whether the password is correct for the user. May take milliseconds. */
     public boolean accepts(String user, Secret password) {
         Optional<Secret> known = users.password(user);
         if (known.isPresent() && known.get().equals(password)) {
@@ -43,21 +44,24 @@ public final class PasswordCheck {
         Optional<ScramCredential> credential =
                 users.credential(user, ScramMechanism.SHA_512).or(() -> users.credential(user, ScramMechanism.SHA_256));
         if (credential.isEmpty()) {
-            // The same work as for a user who exists: time would tell.
+            // Do the same work as for an existing user, to prevent a timing attack.
             users.stranger(user).accepts(password);
             return false;
         }
         return isRemembered(user, password, credential.get()) || isRight(user, password, credential.get());
     }
 
-    /** Whether {@link #accepts} knows the answer without hashing. Any thread, also an event loop. */
+    /** Returns whether {@link #accepts} can decide without hashing. Safe on any thread, including an event loop. */
     public boolean isKnown(String user, Secret password) {
         Optional<ScramCredential> credential =
                 users.credential(user, ScramMechanism.SHA_512).or(() -> users.credential(user, ScramMechanism.SHA_256));
         return credential.isPresent() && isRemembered(user, password, credential.get());
     }
 
-    /** What the login of a user stands on: when it changes, the login is void. */
+    /**
+     * Returns the credential on which a user's authentication is based. If it changes, the authentication is no longer
+     * valid.
+     */
     public Object basis(String user) {
         return List.of(
                 users.password(user),

@@ -2,7 +2,7 @@ package io.millrace.security.login;
 
 import io.millrace.common.Secret;
 
-/** PLAIN (RFC 4616): {@code [other name] NUL name NUL password} in one message. */
+/** SASL/PLAIN (RFC 4616): a single message, {@code [authzid] NUL authcid NUL password}. */
 public final class PlainExchange implements LoginExchange {
     private final PasswordCheck check;
 

@@ -7,22 +7,23 @@ import java.util.Arrays;
 import java.util.random.RandomGenerator;
 
 /**
- * What can be seen of how a salt was made: clients and tools have ways of their own, and a salt of another kind stands out. Immutable.
+ * The observable format of a salt. Clients and tools generate salts differently, so a salt in another format would
+ * stand out. Immutable.
  *
- * @param length in bytes; 0 for {@link Alphabet#KAFKA}, where it varies from salt to salt
+ * @param length in bytes; 0 for {@link Alphabet#KAFKA}, whose length varies
  */
 public record SaltForm(Alphabet alphabet, int length) {
-    /** That of Kafka's clients and tools, and of this project's own. */
+    /** The format used by Kafka's clients and tools, and by Millrace's. */
     public static final SaltForm USUAL = new SaltForm(Alphabet.KAFKA, 0);
 
     private static final int KAFKA_BITS = 130;
     private static final int KAFKA_RADIX = 36;
     private static final int LEAST_KAFKA_LENGTH = 20;
 
-    /** What salts are made of; one is of the first alphabet that has all of its bytes. */
+    /** The alphabet of a salt. A salt belongs to the first alphabet that contains all its bytes. */
     enum Alphabet {
         HEX("0123456789abcdef"),
-        /** A number of 130 bits in digits and small letters. */
+        /** A 130-bit number written in digits and lowercase letters. */
         KAFKA(""),
         SMALL("0123456789abcdefghijklmnopqrstuvwxyz"),
         WORD("0123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ"),
@@ -57,7 +58,7 @@ public record SaltForm(Alphabet alphabet, int length) {
         return new SaltForm(alphabet, alphabet == Alphabet.KAFKA ? 0 : salt.length);
     }
 
-    /** Makes a salt of this form. */
+    /** Generates a salt in this format. */
     public byte[] make(RandomGenerator random) {
         return switch (alphabet) {
             case KAFKA -> {

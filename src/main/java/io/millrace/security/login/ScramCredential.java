@@ -7,10 +7,11 @@ import java.security.MessageDigest;
 import java.util.Arrays;
 
 /**
- * What a server keeps of a password (RFC 5802): enough to check it, too little to log in with. Immutable; shown nowhere.
+ * A stored SCRAM credential (RFC 5802): enough to verify a password, but not to authenticate. Immutable and never
+ * displayed.
  */
 public final class ScramCredential {
-    /** Java clients refuse fewer. */
+    /** Java clients reject fewer iterations. */
     public static final int MIN_ROUNDS = 4_096;
 
     public static final int MAX_ROUNDS = 16_384;
@@ -21,7 +22,7 @@ public final class ScramCredential {
     private final byte[] storedKey;
     private final byte[] serverKey;
 
-    /** Takes over the bytes. */
+    /** Takes ownership of the arrays. */
     public ScramCredential(ScramMechanism mechanism, int rounds, byte[] salt, byte[] storedKey, byte[] serverKey) {
         this.mechanism = mechanism;
         this.rounds = rounds;
@@ -30,19 +31,19 @@ public final class ScramCredential {
         this.serverKey = serverKey;
     }
 
-    /** Makes one of a password; takes milliseconds. */
+    /** Derives a credential from a password. Takes milliseconds. */
     public static ScramCredential of(ScramMechanism mechanism, Secret password, byte[] salt, int rounds) {
         return ofSalted(mechanism, mechanism.salted(password.reveal(), salt, rounds), salt, rounds);
     }
 
-    /** Makes one of what a client has made of the password. */
+    /** Derives a credential from a salted password computed by the client. */
     public static ScramCredential ofSalted(ScramMechanism mechanism, byte[] saltedPassword, byte[] salt, int rounds) {
         byte[] clientKey = mechanism.mac(saltedPassword, "Client Key".getBytes(UTF_8));
         byte[] serverKey = mechanism.mac(saltedPassword, "Server Key".getBytes(UTF_8));
         return new ScramCredential(mechanism, rounds, salt, mechanism.hash(clientKey), serverKey);
     }
 
-    /** Whether this is the password; takes milliseconds. */
+    /** Returns whether the password matches. Takes milliseconds. */
     boolean accepts(Secret password) {
         return MessageDigest.isEqual(storedKey, of(mechanism, password, salt, rounds).storedKey);
     }

@@ -13,8 +13,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * SCRAM (RFC 5802) without channel binding, two messages each way. Whether a user exists is seen neither from the answers nor from when
- * they end.
+ * SASL/SCRAM (RFC 5802) without channel binding, in two round trips. Neither the responses nor the point of failure
+ * reveal whether a user exists.
  */
 public final class ScramExchange implements LoginExchange {
     private static final Pattern FIRST =
@@ -30,12 +30,13 @@ public final class ScramExchange implements LoginExchange {
     private Optional<Begun> begun = Optional.empty();
 
     /**
-     * What the first messages were.
+     * The state after the first round trip.
      *
-     * @param user who logs in, or the id of a token
-     * @param token what the token leads to; empty for a user
-     * @param mistake what is wrong if the last message is not the right one
-     * @param nonce our part of it; older librdkafkas repeat their own part before it, and Kafka lets them
+     * @param user the user name or delegation token ID
+     * @param token the resolved delegation token; empty for a user
+     * @param mistake the failure reason to use if the final message is wrong
+     * @param nonce the server's part of the nonce; older librdkafka versions repeat the client's part before it, which
+     *     Kafka accepts
      */
     private record Begun(
             String user,
@@ -61,7 +62,7 @@ public final class ScramExchange implements LoginExchange {
 
     @Override
     public boolean isSlow() {
-        return begun.isEmpty() && tokens.isOn(); // The first message may bring a token nobody has logged in with yet.
+        return begun.isEmpty() && tokens.isOn(); // The first message may name a token that has not been used yet.
     }
 
     @Override
@@ -86,7 +87,7 @@ public final class ScramExchange implements LoginExchange {
         Optional<TokenLogin> token = byToken ? tokens.find(user, mechanism) : Optional.empty();
         Optional<ScramCredential> known =
                 byToken ? token.map(TokenLogin::credential) : users.credential(user, mechanism);
-        // Worked out for everybody: what takes longer for strangers would tell.
+        // Computed for every user: extra work for unknown users alone would leak through timing.
         ScramCredential invented = users.stranger(user, mechanism);
         ScramCredential credential = known.orElse(invented);
         byte[] own = new byte[NONCE_BYTES];
@@ -130,7 +131,7 @@ public final class ScramExchange implements LoginExchange {
                 .orElseGet(() -> new LoginStep.Done(before.user(), proof));
     }
 
-    /** A name as it is: in messages, equals signs and commas stand as {@code =3D} and {@code =2C}. */
+    /** Unescapes a name: messages encode equals signs and commas as {@code =3D} and {@code =2C}. */
     private static String plain(String name) {
         return name.replace("=2C", ",").replace("=3D", "=");
     }

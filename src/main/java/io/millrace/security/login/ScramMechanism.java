@@ -9,7 +9,7 @@ import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
 import javax.crypto.spec.SecretKeySpec;
 
-/** The two kinds of SCRAM that Kafka has, with their arithmetic. */
+/** The two SCRAM mechanisms that Kafka supports, with their hash functions. */
 public enum ScramMechanism {
     SHA_256(1, "SCRAM-SHA-256", "SHA-256", "HmacSHA256", 32),
     SHA_512(2, "SCRAM-SHA-512", "SHA-512", "HmacSHA512", 64);
@@ -28,12 +28,12 @@ public enum ScramMechanism {
         this.keyBytes = keyBytes;
     }
 
-    /** Kafka's number for it. */
+    /** Returns the mechanism's code in the Kafka protocol. */
     public int code() {
         return code;
     }
 
-    /** Its name in SASL. */
+    /** Returns the SASL mechanism name. */
     public String title() {
         return title;
     }
@@ -68,7 +68,7 @@ public enum ScramMechanism {
         }
     }
 
-    /** What a password becomes; takes milliseconds, on purpose. */
+    /** Computes the salted password. Deliberately slow: takes milliseconds. */
     byte[] salted(String password, byte[] salt, int rounds) {
         try {
             PBEKeySpec spec = new PBEKeySpec(password.toCharArray(), salt, rounds, keyBytes * 8);

@@ -13,8 +13,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Logins that a browser shows again instead of a password: {@code user.end.signature}. They are signed with the secret of the cluster, so
- * that every node takes them, and are void when the user gets another password or logs out. Thread-safe because the users are.
+ * Session tokens that a browser sends instead of a password, in the format {@code user.end.signature}. They are signed
+ * with the cluster secret, so every broker accepts them. A password change or logout invalidates them. Thread-safe
+ * because the user store is.
  */
 public final class SessionTokens {
     public static final Duration LIFETIME = Duration.ofHours(12);
@@ -23,9 +24,9 @@ public final class SessionTokens {
     private static final int MARK_CHARS = 8;
 
     /**
-     * A login that counts. Immutable.
+     * A valid session. Immutable.
      *
-     * @param owner whose logins are over with it, as {@link EndedSessions} has it
+     * @param owner the owner key under which {@link EndedSessions} revokes this session
      */
     public record Session(String user, String owner, long endMs) {}
 
@@ -37,19 +38,22 @@ public final class SessionTokens {
         this.clock = clock;
     }
 
-    /** A text that is the same on all nodes of the cluster and another one elsewhere: cookies do not know of ports. */
+    /**
+     * Returns a string that is identical on all brokers and unique to the cluster. It is needed because cookies are not
+     * scoped by port.
+     */
     public String mark() {
         return signature(known.cluster().get().secret(), "mark").reveal().substring(0, MARK_CHARS);
     }
 
-    /** A token for somebody who has just logged in; empty when there is no such user, or the nodes share no secret yet. */
+    /** Issues a session token, or returns empty if the user does not exist or the cluster has no secret yet. */
     public Optional<Secret> issue(String user) {
         Users now = known.cluster().get();
         if (now.secret().isEmpty() || !exists(now, user)) {
             return Optional.empty();
         }
         String name = Base64.getUrlEncoder().withoutPadding().encodeToString(user.getBytes(UTF_8));
-        // Later than what has ended, although another node's clock may have been ahead.
+        // Expire after the revocation cutoff, even if another broker's clock was ahead.
         long endMs = Math.max(clock.nowMs() + LIFETIME.toMillis(), now.ended().lastMs(owner(user)) + 1);
         return Optional.of(
                 Secret.of(name + "." + endMs + "." + signature(now, user, endMs).reveal()));
@@ -59,7 +63,7 @@ public final class SessionTokens {
         return !now.of(user).isEmpty() || known.password(user).isPresent();
     }
 
-    /** The time by which logins end. */
+    /** Returns the current time of the clock used for session expiry. */
     public long nowMs() {
         return clock.nowMs();
     }
@@ -68,7 +72,7 @@ public final class SessionTokens {
         return "user " + user;
     }
 
-    /** The login of a token; empty when it counts for nobody. */
+    /** Returns the session of a token, or empty if the token is invalid. */
     public Optional<Session> session(Secret token) {
         Matcher parts = FORM.matcher(token.reveal());
         if (!parts.matches()) {

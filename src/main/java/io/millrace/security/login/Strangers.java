@@ -13,26 +13,27 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
 /**
- * What users who do not exist seem to have: of each form as large a share of names as of the users that there are, and for a name always the
- * same on every node. A name whose form goes out of use, or gets rarer, changes all that it shows at once, as with a new password. Immutable.
+ * Generates decoy credentials for users that do not exist. Credential formats are distributed over names in the same
+ * proportions as among real users, and a name gets the same decoy on every broker. If a name's format disappears or
+ * becomes rarer, its whole decoy changes at once, as it would after a password change. Immutable.
  */
 final class Strangers {
-    /** Where there are no users to be like. */
+    /** The default when there are no users to imitate. */
     private static final Likeness USUAL =
             new Likeness(ScramMechanism.SHA_512, 8_192, 8_192, SaltForm.USUAL, SaltForm.USUAL);
 
-    /** Rarer forms than these are not copied: each costs time at every login. */
+    /** Only this many of the most common formats are imitated, because each adds time to every authentication. */
     private static final int MAX_LIKENESSES = 32;
 
     private final Map<Likeness, Long> counts;
 
     /**
-     * What can be seen of a user's credentials without the password.
+     * The properties of a user's credentials that are observable without the password.
      *
-     * @param checked the mechanism that a password in plain text is checked by, which takes its own time
+     * @param checked the mechanism used to verify a plaintext password, which determines how long that takes
      */
     private record Likeness(ScramMechanism checked, int rounds256, int rounds512, SaltForm salt256, SaltForm salt512) {
-        /** What is missing looks like what is there. */
+        /** A missing credential imitates the existing one. */
         static Likeness of(List<ScramCredential> credentials) {
             ScramCredential large = find(credentials, ScramMechanism.SHA_512);
             ScramCredential small = find(credentials, ScramMechanism.SHA_256);
@@ -60,7 +61,11 @@ final class Strangers {
         }
     }
 
-    /** @param users the credentials of each user, of whom nobody has none */
+    /**
+     * Collects the formats in use.
+     *
+     * @param users the credentials of each user; no list is empty
+     */
     Strangers(Collection<List<ScramCredential>> users) {
         Map<Likeness, Long> all = users.stream().collect(Collectors.groupingBy(Likeness::of, Collectors.counting()));
         this.counts = all.isEmpty()
@@ -74,23 +79,24 @@ final class Strangers {
     }
 
     /**
-     * What somebody shows who has no credential of a mechanism.
+     * Returns the decoy for a user who has no credential for the mechanism.
      *
-     * @param own those of other mechanisms, which it looks like; none of somebody who does not exist
+     * @param own the user's credentials for other mechanisms, which the decoy imitates; empty if the user does not
+     *     exist
      */
     ScramCredential credential(String secret, String user, ScramMechanism mechanism, List<ScramCredential> own) {
-        Likeness drawn = chosen(secret, user); // For everybody, since it takes time.
+        Likeness drawn = chosen(secret, user); // Computed for every user, to keep the timing uniform.
         return own.isEmpty()
                 ? invented(secret, user, mechanism, drawn, "")
                 : invented(secret, user, mechanism, Likeness.of(own), code(own.get(0)));
     }
 
-    /** Changes with the password of a user, as all has to that is shown of it. */
+    /** Changes with the user's password, as everything observable about the user must. */
     private static String code(ScramCredential own) {
         return HexFormat.of().formatHex(own.storedKey());
     }
 
-    /** What a password in plain text is checked against for somebody who does not exist. */
+    /** Returns the decoy against which the plaintext password of a nonexistent user is verified. */
     ScramCredential checked(String secret, String user) {
         Likeness likeness = chosen(secret, user);
         return invented(secret, user, likeness.checked(), likeness, "");
@@ -106,7 +112,10 @@ final class Strangers {
         return new ScramCredential(mechanism, likeness.rounds(mechanism), salt, noKey, noKey);
     }
 
-    /** Each form draws a lot for the name, and the best one wins: so most names keep theirs when the counts change. */
+    /**
+     * Rendezvous hashing: each format gets a score for the name and the best wins, so most names keep their format when
+     * the counts change.
+     */
     private Likeness chosen(String secret, String user) {
         Function<Map.Entry<Likeness, Long>, Double> lot = entry -> {
             double drawn = random(secret, "lot " + entry.getKey() + " " + user).nextDouble();
@@ -120,7 +129,7 @@ final class Strangers {
                         .getKey();
     }
 
-    /** Numbers that follow from a text for those who have the secret, and from nothing for others. */
+    /** Returns a generator that is determined by the text and the secret, and unpredictable without the secret. */
     private static RandomGenerator random(String secret, String text) {
         byte[] key = ScramMechanism.SHA_512.mac(("stranger" + secret).getBytes(UTF_8), text.getBytes(UTF_8));
         return new RandomGenerator() {

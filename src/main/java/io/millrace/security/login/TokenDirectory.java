@@ -2,9 +2,12 @@ package io.millrace.security.login;
 
 import java.util.Optional;
 
-/** Delegation tokens that clients may log in with instead of a password. Any thread may ask; answers may change between two questions. */
+/**
+ * Looks up the delegation tokens that clients can use instead of a password. Thread-safe. Results may change between
+ * calls.
+ */
 public interface TokenDirectory {
-    /** Of a node without such tokens. */
+    /** The directory of a broker on which delegation tokens are disabled. */
     TokenDirectory NONE = new TokenDirectory() {
         @Override
         public boolean isOn() {
@@ -22,20 +25,22 @@ public interface TokenDirectory {
         }
     };
 
-    /** Whether there are tokens at all. */
+    /** Returns whether delegation tokens are enabled. */
     boolean isOn();
 
-    /** Whether a token exists and has not expired. */
+    /** Returns whether the token exists and has not expired. */
     boolean counts(String tokenId);
 
-    /** What a login with a token is checked against, and leads to; empty when it does not count. Takes milliseconds the first time. */
+    /**
+     * Returns the token's credential and user, or empty if the token is not valid. The first call takes milliseconds.
+     */
     Optional<TokenLogin> find(String tokenId, ScramMechanism mechanism);
 
     /**
-     * A login with a token. Immutable.
+     * The result of a token lookup. Immutable.
      *
-     * @param user whom the token stands for
-     * @param lifetimeMs how long it counts from now on
+     * @param user the user that the token authenticates as
+     * @param lifetimeMs the token's remaining lifetime
      */
     record TokenLogin(String user, ScramCredential credential, long lifetimeMs) {}
 }

@@ -3,20 +3,23 @@ package io.millrace.security.login;
 import io.millrace.common.Secret;
 import java.util.Optional;
 
-/** Who may log in. Any thread may ask; answers may change between two questions. */
+/** Looks up the users that can authenticate. Thread-safe. Results may change between calls. */
 public interface UserDirectory {
-    /** The credential of a user; empty when there is no such user, or none of this kind. */
+    /** Returns a user's credential, or empty if the user does not exist or has none for this mechanism. */
     Optional<ScramCredential> credential(String user, ScramMechanism mechanism);
 
-    /** A password that is kept as it is, in the config; empty when there is none. */
+    /** Returns the user's plaintext password from the config, if any. */
     Optional<Secret> password(String user);
 
     /**
-     * What is shown and checked for a user who does not exist, or has no credential of this kind: always the same for a name, and of the
-     * forms that others have, so that nobody can tell.
+     * Returns a decoy credential for a user who does not exist or has no credential for this mechanism. It is stable
+     * per name and resembles real credentials, which prevents user enumeration.
      */
     ScramCredential stranger(String user, ScramMechanism mechanism);
 
-    /** What a password in plain text is checked against for a user who does not exist: that takes as long as for others. */
+    /**
+     * Returns the decoy against which the plaintext password of a nonexistent user is verified, so that verification
+     * takes as long as for a real user.
+     */
     ScramCredential stranger(String user);
 }

@@ -14,13 +14,13 @@ public final class Users {
     private final PersistentMap<String, List<ScramCredential>> credentials;
     private final EndedSessions ended;
 
-    /** Made at the first login: users are changed one by one, and not every one of these is asked. */
+    /** Created on first authentication: users change one at a time, and many instances are never queried. */
     private volatile @Nullable Strangers strangers;
 
     /**
-     * Puts them together.
+     * Creates a set of users.
      *
-     * @param secret text that only the nodes know; empty until there is a user
+     * @param secret the cluster secret, known only to the brokers; empty until the first user exists
      */
     public Users(String secret, Map<String, List<ScramCredential>> credentials) {
         this(secret, credentials, EndedSessions.NONE);
@@ -32,7 +32,7 @@ public final class Users {
         this.ended = ended;
     }
 
-    /** These with other credentials of one user; without any, the user is gone. */
+    /** Returns a copy with one user's credentials replaced. An empty list removes the user. */
     public Users with(String user, List<ScramCredential> changed) {
         return new Users(
                 secret,
@@ -48,28 +48,31 @@ public final class Users {
         return like(new Users(secret, credentials, changed));
     }
 
-    /** With the same credentials, strangers are the same. */
+    /** Unchanged credentials have the same decoys. */
     private Users like(Users changed) {
         changed.strangers = strangers;
         return changed;
     }
 
-    /** Logins of browsers that are over before their time. */
+    /** Returns the revoked browser sessions. */
     public EndedSessions ended() {
         return ended;
     }
 
-    /** A text that only the nodes of the cluster know, to derive keys from; empty until there is a user. */
+    /**
+     * Returns the cluster secret from which keys are derived. Only the brokers know it. Empty until the first user
+     * exists.
+     */
     public String secret() {
         return secret;
     }
 
-    /** All credentials by user. */
+    /** Returns all credentials by user name. */
     public Map<String, List<ScramCredential>> credentials() {
         return credentials;
     }
 
-    /** All credentials of a user; none of somebody who does not exist. */
+    /** Returns a user's credentials, or an empty list if the user does not exist. */
     public List<ScramCredential> of(String user) {
         return credentials.getOrDefault(user, List.of());
     }
@@ -83,7 +86,7 @@ public final class Users {
     /**
      * See {@link UserDirectory#stranger(String, ScramMechanism)}.
      *
-     * @param ownSecret of this node, where the cluster has none
+     * @param ownSecret this broker's secret, used if the cluster has none
      */
     ScramCredential stranger(String user, ScramMechanism mechanism, String ownSecret) {
         return strangers().credential(secretOr(ownSecret), user, mechanism, of(user));
@@ -121,7 +124,7 @@ public final class Users {
         return credentials.hashCode();
     }
 
-    /** Counts them, and shows neither secrets nor names. */
+    /** Shows the number of users, without secrets or names. */
     @Override
     public String toString() {
         return "Users[" + credentials.size() + "]";

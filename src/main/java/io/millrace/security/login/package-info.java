@@ -1,6 +1,6 @@
 /**
- * How users prove who they are: credentials, and the server's side of PLAIN and SCRAM (RFC 4616, 5802). Pure: depends only on {@code
- * common}; what carries the messages is the business of others.
+ * Authentication: credentials and the server side of SASL/PLAIN and SASL/SCRAM (RFC 4616, 5802). Pure: depends only on
+ * {@code common}. Other packages transport the messages.
  */
 @NullMarked
 package io.millrace.security.login;

@@ -19,41 +19,42 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 
 /**
- * The directory with what a node has made for itself. It appears as a whole or not at all; each start renews the certificate, as
- * addresses change, and keeps the authority and the login. Immutable; used by the thread that starts the node.
+ * The directory of secrets that a broker generates for itself. It is created atomically. Every startup renews the
+ * certificate, because addresses can change, and keeps the CA and the credentials. Immutable; used by the startup
+ * thread.
  *
- * @param directory readable for its owner alone
+ * @param directory readable only by its owner
  */
 public record OwnSecrets(Path directory) {
-    /** The user who is made with the directory. */
+    /** The user that is created along with the directory. */
     public static final String USER = "admin";
 
     private static final String AUTHORITY = "authority.pem";
     private static final String TRUSTED = "ca.pem";
     private static final String NODE = "node.pem";
     private static final String LOGIN = "admin.properties";
-    /** Is there until the cluster knows the user. */
+    /** This file exists until the user has been stored in the cluster. */
     private static final String NEW_PASSWORD = "new-password";
 
     private static final Duration AUTHORITY_LIFETIME = Duration.ofDays(20 * 365);
-    /** Some browsers take none that lives longer. */
+    /** Some browsers reject certificates with a longer lifetime. */
     private static final Duration CERTIFICATE_LIFETIME = Duration.ofDays(820);
 
-    /** The key of the node and its certificate. */
+    /** Returns the file with the broker's key and certificate. */
     public Path keys() {
         return directory.resolve(NODE);
     }
 
-    /** Settings with which any Java client of Kafka logs in as {@link #USER}. */
+    /** Returns the config file with which any Kafka Java client can authenticate as {@link #USER}. */
     public Path login() {
         return directory.resolve(LOGIN);
     }
 
     /**
-     * Makes what is not there yet, and a new certificate.
+     * Creates any missing files and issues a new certificate.
      *
-     * @param names host names and addresses under which clients reach the node
-     * @param bootstrap host and port for clients
+     * @param names the host names and addresses at which clients reach the broker
+     * @param bootstrap the bootstrap host and port for clients
      */
     public void prepare(List<String> names, String bootstrap, Instant now) throws IOException, UnusableKeysException {
         if (!Files.exists(directory)) {
@@ -111,13 +112,13 @@ public record OwnSecrets(Path directory) {
                         trusted.strip().replace("\r", "").replace("\n", "\\n\\\n  "));
     }
 
-    /** The password of {@link #USER} as long as the cluster does not know it. */
+    /** Returns the password of {@link #USER} if the user has not been stored in the cluster yet. */
     public Optional<Secret> newPassword() throws IOException {
         Path file = directory.resolve(NEW_PASSWORD);
         return Files.exists(file) ? Optional.of(Secret.of(Files.readString(file, UTF_8))) : Optional.empty();
     }
 
-    /** The cluster knows the user. */
+    /** Discards the pending password once the user has been stored in the cluster. */
     public void forgetNewPassword() throws IOException {
         Files.deleteIfExists(directory.resolve(NEW_PASSWORD));
     }

@@ -1,6 +1,7 @@
 /**
- * What a node makes for itself so that other machines reach it safely: an authority, a certificate, and the login of a first user. Pure:
- * depends only on {@code security.keys}, {@code security.login} and {@code common}.
+ * The secrets that a broker generates so that remote clients can connect securely: a CA, a certificate and the
+ * credentials of an initial user. Pure: depends only on {@code security.keys}, {@code security.login} and {@code
+ * common}.
  */
 @NullMarked
 package io.millrace.security.own;

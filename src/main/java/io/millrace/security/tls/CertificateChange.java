@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Whether a certificate may take the place of another while clients are connected, by {@code ssl.allow.dn.changes} and {@code
- * ssl.allow.san.changes}: a file put in the wrong place should not lock all clients out. Stateless.
+ * Checks whether a certificate may replace another at runtime, according to {@code ssl.allow.dn.changes} and {@code
+ * ssl.allow.san.changes}. This keeps a misplaced file from locking out all clients. Stateless.
  */
 final class CertificateChange {
     private CertificateChange() {}

@@ -1,11 +1,11 @@
 package io.millrace.security.tls;
 
-/** Whether clients show certificates ({@code ssl.client.auth}). */
+/** The client authentication mode ({@code ssl.client.auth}). */
 public enum ClientCertificates {
-    /** Nobody is asked for one. */
+    /** No client certificate is requested. */
     NONE,
-    /** Who has one shows it, and is refused when it is not good. */
+    /** A client certificate is optional, but an invalid one is rejected. */
     REQUESTED,
-    /** Nobody gets in without one. */
+    /** A client certificate is required. */
     REQUIRED
 }

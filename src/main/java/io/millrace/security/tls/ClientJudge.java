@@ -16,8 +16,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Checks certificates of clients as the JDK does. What the JDK finds wrong is deep in causes; here it becomes a line of the log with
- * the client's address, and an exception from which the TLS engine tells the client the same. Immutable.
+ * Validates client certificates with the JDK's trust manager. The JDK buries the failure reason in nested causes. This
+ * class logs the reason with the client's address and throws an exception from which the TLS engine reports the same
+ * reason to the client. Immutable.
  */
 final class ClientJudge extends X509ExtendedTrustManager {
     private static final Logger log = LoggerFactory.getLogger(ClientJudge.class);

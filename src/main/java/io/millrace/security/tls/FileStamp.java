@@ -5,9 +5,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 
-/** What a file was when somebody looked: another stamp means that it may have changed. Immutable. */
+/** A snapshot of a file's attributes. A different value means that the file may have changed. Immutable. */
 public record FileStamp(String text) {
-    /** Looks at a file; empty stands for none. */
+    /** Reads a file's attributes. An empty location means no file. */
     public static FileStamp of(String location) {
         if (location.isEmpty()) {
             return new FileStamp("");

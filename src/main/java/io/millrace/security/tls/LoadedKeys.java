@@ -11,9 +11,9 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.TrustManager;
 
 /**
- * The keys of a port as they were read. Immutable.
+ * The loaded key material of a listener. Immutable.
  *
- * @param authorities whose word counts for clients; empty: those that the JDK knows
+ * @param authorities the CAs trusted for client certificates; empty for the JDK default
  */
 public record LoadedKeys(List<Identity> identities, List<X509Certificate> authorities) {
     public LoadedKeys {
@@ -32,9 +32,9 @@ public record LoadedKeys(List<Identity> identities, List<X509Certificate> author
     }
 
     /**
-     * Judges the certificates of clients, and says in the log why one is refused.
+     * Returns a trust manager that validates client certificates and logs the reason for each rejection.
      *
-     * @param forEngine gives a refusal the form from which the TLS engine tells the client the reason
+     * @param forEngine converts a rejection to the exception from which the TLS engine reports the reason to the client
      */
     public TrustManager trustManager(UnaryOperator<CertificateException> forEngine) throws UnusableKeysException {
         return ClientJudge.of(KeyStores.trustManagers(authorities), forEngine);

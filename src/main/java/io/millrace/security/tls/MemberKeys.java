@@ -21,24 +21,25 @@ import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 
 /**
- * By what the nodes of a cluster know each other: whoever has a certificate of their authorities is one of them. Immutable.
+ * The key material for mutual TLS between brokers. Any holder of a certificate from one of the CAs is a cluster member.
+ * Immutable.
  *
- * @param own certificate of this process
- * @param authorities whose word counts; more than one, so that one can take another's place node by node
+ * @param own this process's key and certificate
+ * @param authorities the trusted CAs; there can be several, to allow a rolling CA rotation
  */
 public record MemberKeys(Identity own, List<X509Certificate> authorities) {
     private static final String KEY = "cluster.ca";
-    /** What TLS 1.3 has certificates checked for. */
+    /** The auth type with which TLS 1.3 validates certificates. */
     private static final String ANY_CIPHER = "UNKNOWN";
 
-    /** When the end of an authority is worth a warning. */
+    /** How long before a CA expires a warning is due. */
     private static final Duration SOON = Duration.ofDays(60);
 
     public MemberKeys {
         authorities = List.copyOf(authorities);
     }
 
-    /** Reads the file and makes the certificate, which is good for as long as the authority. */
+    /** Reads the CA file and issues this broker's certificate, which is valid for as long as the CA. */
     public static MemberKeys read(Path file, int nodeId, Instant now) throws UnusableKeysException {
         KeySource source = KeySource.file(KEY, file, Secret.NONE);
         List<Identity> signers = source.identities();
@@ -56,7 +57,7 @@ public record MemberKeys(Identity own, List<X509Certificate> authorities) {
         return new MemberKeys(own, source.authorities());
     }
 
-    /** Certificates that somebody has made for the nodes, by {@code cluster.tls.*}. */
+    /** Loads externally issued broker certificates from the {@code cluster.tls.*} configs. */
     public static MemberKeys read(PortConfig settings) throws UnusableKeysException {
         KeySource keys = new KeySource(
                 settings.prefix() + "keystore",
@@ -83,7 +84,7 @@ public record MemberKeys(Identity own, List<X509Certificate> authorities) {
         return read;
     }
 
-    /** What other nodes would refuse is better said here, with its reason. */
+    /** Fails early, with the reason, on a certificate that other brokers would reject. */
     private void checkOwn(KeySource keys, KeySource trust) throws UnusableKeysException {
         X509Certificate[] chain = own.chain().toArray(X509Certificate[]::new);
         try {
@@ -100,7 +101,7 @@ public record MemberKeys(Identity own, List<X509Certificate> authorities) {
         }
     }
 
-    /** Whether the authority ends before the next restart can be counted on. */
+    /** Returns whether the CA may expire before the next restart. */
     public boolean endsSoon(Instant now) {
         return Duration.between(now, own.certificate().getNotAfter().toInstant())
                         .compareTo(SOON)
@@ -115,7 +116,7 @@ public record MemberKeys(Identity own, List<X509Certificate> authorities) {
         return KeyStores.trustManagers(authorities);
     }
 
-    /** As the JDK's own TLS takes them. */
+    /** Returns a context for the JDK's TLS implementation. */
     public SSLContext context() throws UnusableKeysException {
         try {
             SSLContext context = SSLContext.getInstance("TLS");

@@ -11,8 +11,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The keys of one port, read at its start and again whenever their files or settings change. New ones that cannot be used are told
- * once, and the old ones stay. Confined to one thread at a time; it reads files.
+ * The key material of one listener, loaded at startup and reloaded when its files or configs change. If the new keys
+ * are unusable, the error is reported once and the old keys stay in use. Used by one thread at a time; performs file
+ * I/O.
  */
 public final class RenewedKeys {
     private static final Logger log = LoggerFactory.getLogger(RenewedKeys.class);
@@ -24,7 +25,7 @@ public final class RenewedKeys {
     private Stamp refused;
     private LoadedKeys current;
 
-    /** Where keys came from, and what the files were then. */
+    /** The key sources and the state of their files at load time. */
     private record Stamp(KeySource keys, KeySource trust, FileStamp keyFile, FileStamp trustFile) {
         static Stamp of(TlsSettings settings) {
             return new Stamp(
@@ -36,9 +37,9 @@ public final class RenewedKeys {
     }
 
     /**
-     * Reads the keys for the first time.
+     * Loads the initial keys.
      *
-     * @param port what messages call it
+     * @param port the listener's name in messages
      */
     public RenewedKeys(String port, TlsSettings settings, Clock clock) throws UnusableKeysException {
         this.port = port;
@@ -53,7 +54,7 @@ public final class RenewedKeys {
         return current;
     }
 
-    /** Looks for new keys; empty when there are none that can be used. */
+    /** Checks for new keys. Returns empty if there are no usable new keys. */
     public Optional<LoadedKeys> look(TlsSettings now) {
         Stamp stamp = Stamp.of(now);
         if (stamp.equals(seen)) {

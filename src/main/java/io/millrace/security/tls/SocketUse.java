@@ -1,12 +1,12 @@
 package io.millrace.security.tls;
 
 /**
- * What sockets of Vert.x are for, where its transport has to know. All that reaches the transport is what TCP is told, and options of the
- * event bus get there by way of JSON: the use travels as a timeout ({@code TCP_USER_TIMEOUT}), which our transport keeps from the
- * sockets.
+ * Tells our transport what a Vert.x socket is used for. Only TCP options reach the transport, and event bus options
+ * pass through JSON on the way. The purpose is therefore encoded as a {@code TCP_USER_TIMEOUT} value, which the
+ * transport does not apply to the socket.
  */
 public enum SocketUse {
-    /** HTTP over the TLS of Vert.x. */
+    /** HTTP over Vert.x TLS. */
     HTTPS(1),
     BETWEEN_NODES(2),
     /** HTTP without TLS. */
@@ -18,7 +18,7 @@ public enum SocketUse {
         this.userTimeout = userTimeout;
     }
 
-    /** The timeout that says so. */
+    /** Returns the timeout value that encodes this purpose. */
     public int userTimeout() {
         return userTimeout;
     }

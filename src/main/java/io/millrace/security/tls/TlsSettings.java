@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * How one port speaks TLS, by Kafka's {@code ssl.*} keys. Immutable.
+ * The TLS config of one listener, from Kafka's {@code ssl.*} keys. Immutable.
  *
- * @param keys what the node shows of itself
- * @param trust whose word counts for certificates of clients; empty: the authorities that the JDK knows
- * @param cipherSuites empty for all good ones
+ * @param keys the broker's key store
+ * @param trust the trust store for client certificates; empty for the JDK default
+ * @param cipherSuites empty for all secure suites
  */
 public record TlsSettings(
         KeySource keys,
@@ -29,10 +29,11 @@ public record TlsSettings(
     }
 
     /**
-     * Reads the settings of a port.
+     * Reads the TLS config of a listener.
      *
-     * @param hasLogin whether clients log in as well: then they are asked for certificates only where the port itself says so
-     * @throws IllegalArgumentException with a sentence about rules that are none
+     * @param hasLogin whether clients also authenticate with credentials; if so, only a listener-specific config
+     *     requests client certificates
+     * @throws IllegalArgumentException if a principal mapping rule is invalid
      */
     public static TlsSettings of(PortConfig port, boolean hasLogin) {
         String clients = hasLogin

@@ -2,7 +2,7 @@ package io.millrace.security.tls;
 
 import java.security.cert.CertificateException;
 
-/** A certificate was signed by nobody whose word counts here. */
+/** Thrown if a certificate is not signed by a trusted CA. */
 public final class UnknownAuthorityException extends CertificateException {
     private static final long serialVersionUID = 1L;
 

@@ -1,6 +1,6 @@
 /**
- * What a port needs to speak TLS: its keys, whom it trusts, and new ones in time. Pure: depends only on {@code security.keys}, {@code
- * config} and {@code common}; sockets make of it what their engine takes.
+ * TLS configuration for listeners: key stores, trust stores and key reloading. Pure: depends only on {@code
+ * security.keys}, {@code config} and {@code common}. The socket layer converts the results for its TLS engine.
  */
 @NullMarked
 package io.millrace.security.tls;

@@ -15,11 +15,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * OAUTHBEARER (RFC 7628, KIP-255): one message with a token, and extensions that nobody looks at. A token that does not count is answered
- * with a status, as Kafka does it.
+ * SASL/OAUTHBEARER (RFC 7628, KIP-255): a single message with a token and extensions, which are ignored. As in Kafka,
+ * an invalid token gets an error status in response.
  */
 public final class BearerExchange implements LoginExchange {
-    /** Between the parts of a message. */
+    /** Separates the fields of a message. */
     private static final String SEPARATOR = "\u0001";
 
     private static final Pattern TOKEN = Pattern.compile("auth=(?i:bearer) +([-_.A-Za-z0-9]+)");
@@ -30,9 +30,9 @@ public final class BearerExchange implements LoginExchange {
     private final Clock clock;
 
     /**
-     * Begins a login.
+     * Starts an exchange.
      *
-     * @param keys of the issuer, asked each time
+     * @param keys supplies the identity provider's current keys; called on every use
      */
     public BearerExchange(TokenCheck check, Supplier<KeySet> keys, Clock clock) {
         this.check = check;
@@ -74,7 +74,7 @@ public final class BearerExchange implements LoginExchange {
         return new Done(owner.name(), owner.groups(), Math.max(1, owner.endMs() - clock.nowMs()), "");
     }
 
-    /** A name as it is: in messages, equals signs and commas stand as {@code =3D} and {@code =2C}. */
+    /** Unescapes a name: messages encode equals signs and commas as {@code =3D} and {@code =2C}. */
     private static String plain(String name) {
         return name.replace("=2C", ",").replace("=3D", "=");
     }

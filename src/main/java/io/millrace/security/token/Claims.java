@@ -11,18 +11,18 @@ import java.util.stream.Collectors;
 import org.jose4j.jwt.JwtClaims;
 import org.jspecify.annotations.Nullable;
 
-/** What a token says, once its signature is checked. Stateless. */
+/** Reads the claims of a token whose signature has been verified. Stateless. */
 final class Claims {
     private Claims() {}
 
-    /** A claim that must be a text; empty where it is missing, blank or something else. */
+    /** Returns a string claim, or empty if it is missing, blank or of another type. */
     static Optional<String> text(JwtClaims claims, String name) {
         return claims.getClaimValue(name) instanceof String text && !text.isBlank()
                 ? Optional.of(text.trim())
                 : Optional.empty();
     }
 
-    /** The texts of a claim that is one text or a list of them; nothing of any other kind. */
+    /** Returns the values of a claim that is a string or a list of strings. Other types are ignored. */
     static Set<String> texts(JwtClaims claims, String path) {
         return texts(find(claims.getClaimsMap(), path));
     }
@@ -36,7 +36,10 @@ final class Claims {
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    /** A name with dots may be a name as it is, such as an address, or a way through objects; the longest name wins. */
+    /**
+     * A dotted name may be a literal key, such as a URL, or a path through nested objects. The longest matching key
+     * wins.
+     */
     private static @Nullable Object find(Map<?, ?> object, String path) {
         Object whole = object.get(path);
         for (int dot = path.lastIndexOf('.'); whole == null && dot > 0; dot = path.lastIndexOf('.', dot - 1)) {
@@ -47,7 +50,7 @@ final class Claims {
         return whole;
     }
 
-    /** Whether scopes are as Kafka wants them: none is blank, none is there twice. */
+    /** Returns whether the scopes meet Kafka's requirements: no blanks and no duplicates. */
     static boolean areScopes(@Nullable Object claim) {
         Collection<?> scopes =
                 claim instanceof Collection<?> list ? list : claim instanceof String ? List.of(claim) : List.of();

@@ -3,11 +3,14 @@ package io.millrace.security.token;
 import java.util.concurrent.TimeUnit;
 
 /**
- * When the keys of an issuer are fetched: now and then, soon after a failure, and at once when somebody shows a token with a key that is
- * not known, but not for each of them. Pure; used by one thread at a time. Times are monotonic.
+ * Schedules JWKS refreshes: periodically, soon after a failure, and immediately (but rate-limited) when a token has an
+ * unknown key. Pure; used by one thread at a time. Times are monotonic.
  */
 public final class FetchPlan {
-    /** Least time between two fetches for unknown keys: strangers can name as many as they like. Less than a login waits for a new one. */
+    /**
+     * The minimum interval between refreshes for unknown keys, of which unauthenticated clients can send any number.
+     * Shorter than the time that authentication waits for a new key.
+     */
     private static final long UNKNOWN_GAP_NANOS = TimeUnit.SECONDS.toNanos(4);
 
     private static final int MAX_DOUBLINGS = 30;
@@ -17,12 +20,12 @@ public final class FetchPlan {
     private final long maxRetryNanos;
     private long dueNanos;
     private int failures;
-    /** Whether somebody has asked for a fetch that has not begun. */
+    /** Whether a refresh has been requested but has not started. */
     private boolean wanted;
-    /** When strangers may cause one again. */
+    /** The earliest time at which an unknown key may trigger another refresh. */
     private long freeNanos;
 
-    /** The first fetch is due at once. */
+    /** Creates a schedule whose first refresh is due immediately. */
     public FetchPlan(long refreshMs, long retryMs, long maxRetryMs, long nowNanos) {
         this.refreshNanos = TimeUnit.MILLISECONDS.toNanos(refreshMs);
         this.retryNanos = TimeUnit.MILLISECONDS.toNanos(retryMs);
@@ -31,13 +34,13 @@ public final class FetchPlan {
         this.freeNanos = nowNanos;
     }
 
-    /** Milliseconds until the next fetch; 0 when it is due. */
+    /** Returns the milliseconds until the next refresh, or 0 if it is due. */
     public long waitMs(long nowNanos) {
         long left = Math.max(0, dueNanos - nowNanos);
         return TimeUnit.NANOSECONDS.toMillis(left + TimeUnit.MILLISECONDS.toNanos(1) - 1);
     }
 
-    /** Somebody has shown a key that is not known. */
+    /** Requests a refresh because a token has an unknown key. */
     public void want(long nowNanos) {
         long earliest = Math.max(0, freeNanos - nowNanos);
         if (earliest < dueNanos - nowNanos) {
@@ -46,7 +49,7 @@ public final class FetchPlan {
         }
     }
 
-    /** A fetch begins. */
+    /** Records the start of a refresh. */
     public void began(long nowNanos) {
         if (wanted) {
             freeNanos = nowNanos + UNKNOWN_GAP_NANOS;

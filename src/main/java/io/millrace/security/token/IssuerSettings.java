@@ -9,23 +9,23 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * An issuer whose tokens count on some ports. Immutable.
+ * The config of an identity provider that one or more listeners trust. Immutable.
  *
- * @param keys where it publishes its keys: https, http on this machine, or a file
- * @param trust who vouches for the issuer's own certificate; empty: the authorities that the JDK knows
+ * @param keys the JWKS URL: https, http on the local host, or a file
+ * @param trust the trust store for the provider's TLS certificate; empty for the JDK default
  */
 public record IssuerSettings(
         URI keys, TokenRules rules, KeySource trust, long refreshMs, long retryMs, long maxRetryMs) {
     private static final String KEYS = "sasl.oauthbearer.jwks.endpoint.url";
-    /** A file costs nothing to read, and whoever takes a key out of it means it. */
+    /** A file is cheap to read, and removing a key from it should take effect promptly. */
     private static final long FILE_REFRESH_MS = 10_000;
 
     private static final String PREFIX = "sasl.oauthbearer.jwks.endpoint.";
 
     /**
-     * Reads the settings of a port; empty where no issuer is named.
+     * Reads a listener's provider config, or returns empty if no provider is configured.
      *
-     * @throws IllegalArgumentException with a sentence about what cannot be used
+     * @throws IllegalArgumentException if the config is invalid
      */
     public static Optional<IssuerSettings> of(PortConfig port) {
         Optional<String> address = port.text(KEYS).map(String::trim).filter(text -> !text.isEmpty());
@@ -39,9 +39,9 @@ public record IssuerSettings(
     }
 
     /**
-     * An address that may be asked: what comes from it is believed, so nobody on the way may change it.
+     * Parses a provider URL. Its responses are trusted, so it must be safe from tampering in transit.
      *
-     * @param key that named it, for the message
+     * @param key the config key, for the error message
      */
     public static URI address(String key, String text) {
         if (text.startsWith("/")) {
@@ -58,7 +58,7 @@ public record IssuerSettings(
                 return address;
             }
         } catch (URISyntaxException malformed) {
-            // Falls through to what is said of every other text that is no such address.
+            // Fall through to the error for any invalid URL.
         }
         throw new IllegalArgumentException("Invalid value '" + text + "' for " + key
                 + ": it must be an https:// URL, an http:// URL on localhost, or a file URL (file:///…).");
@@ -75,13 +75,13 @@ public record IssuerSettings(
                 "");
     }
 
-    /** Time after which the keys are looked at again. */
+    /** Returns the key refresh interval. */
     @Override
     public long refreshMs() {
         return isFile() ? Math.min(refreshMs, FILE_REFRESH_MS) : refreshMs;
     }
 
-    /** Whether the keys are in a file of this machine. */
+    /** Returns whether the keys are in a local file. */
     public boolean isFile() {
         return "file".equalsIgnoreCase(keys.getScheme());
     }

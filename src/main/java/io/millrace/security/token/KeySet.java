@@ -8,9 +8,9 @@ import org.jose4j.jwk.VerificationJwkSelector;
 import org.jose4j.jws.JsonWebSignature;
 import org.jose4j.lang.JoseException;
 
-/** Public keys that an issuer has told (JWKS, RFC 7517). Immutable. */
+/** The public keys published by an identity provider (JWKS, RFC 7517). Immutable. */
 public final class KeySet {
-    /** Before the issuer has told any. */
+    /** The empty set, used until the first keys are fetched. */
     public static final KeySet NONE = new KeySet("", List.of());
 
     private final String json;
@@ -22,9 +22,9 @@ public final class KeySet {
     }
 
     /**
-     * Reads what an issuer publishes. Keys of kinds that are not known are left out.
+     * Parses a JWKS document. Keys of unknown types are skipped.
      *
-     * @throws IllegalArgumentException with a clause when there is no key to check signatures with
+     * @throws IllegalArgumentException if there is no signature verification key; the message is a clause for embedding
      */
     public static KeySet parse(String json) {
         List<JsonWebKey> all;
@@ -45,7 +45,7 @@ public final class KeySet {
         return keys.isEmpty();
     }
 
-    /** The keys that may have made a signature: one, or more where neither side names it. */
+    /** Returns the candidate keys for a signature: one, or several if no key ID identifies it. */
     List<JsonWebKey> of(JsonWebSignature signed) {
         try {
             return new VerificationJwkSelector().selectList(signed, keys);

@@ -9,35 +9,41 @@ import java.security.SecureRandom;
 import java.util.Base64;
 
 /**
- * One try of a person to log in at an issuer (OpenID Connect, RFC 7636). The browser keeps the seed, out of which everything else follows,
- * so that any node can finish what another has begun. Immutable.
+ * One browser login attempt at an identity provider (OpenID Connect, RFC 7636). The browser stores the seed, from which
+ * all other values are derived, so any broker can complete an attempt that another started. Immutable.
  */
 public record LoginAttempt(Secret seed) {
     private static final int SEED_BYTES = 32;
 
-    /** A new one, which nobody can guess. */
+    /** Starts an attempt with an unguessable seed. */
     public static LoginAttempt begin() {
         byte[] seed = new byte[SEED_BYTES];
         new SecureRandom().nextBytes(seed);
         return new LoginAttempt(Secret.of(base64(seed)));
     }
 
-    /** What the issuer gives back to the browser: only who began the attempt has it. */
+    /**
+     * Returns the {@code state} parameter that the provider passes back to the browser. Only the initiator of the
+     * attempt has it.
+     */
     public String state() {
         return derived("state");
     }
 
-    /** What the token has to repeat, so that it is not one of another attempt. */
+    /** Returns the nonce that the token must echo, which binds the token to this attempt. */
     public String nonce() {
         return derived("nonce");
     }
 
-    /** What only this node tells the issuer, and not through the browser, when it asks for the token. */
+    /**
+     * Returns the PKCE code verifier, which the broker sends directly to the provider in the token request, never
+     * through the browser.
+     */
     public Secret verifier() {
         return Secret.of(derived("verifier"));
     }
 
-    /** By which the issuer knows the verifier again. */
+    /** Returns the PKCE code challenge, against which the provider checks the verifier. */
     public String challenge() {
         return hash(verifier().reveal());
     }

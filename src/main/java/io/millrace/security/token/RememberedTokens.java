@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Tokens that counted a moment ago: programs send the same one with each request, and a signature takes a millisecond. Keeps no token, only
- * its hash. Thread-safe. Bounded: when it is full, it forgets all.
+ * A cache of recently validated tokens. Clients send the same token with every request, and verifying a signature takes
+ * a millisecond. Stores only token hashes. Thread-safe. Bounded: cleared when full.
  */
 public final class RememberedTokens {
     private static final int MAX_TOKENS = 10_000;
@@ -21,14 +21,14 @@ public final class RememberedTokens {
     private final Clock clock;
     private final Map<String, Known> tokens = new ConcurrentHashMap<>();
 
-    /** Whose token it is, by these keys. */
+    /** A token's owner and the key set that validated the token. */
     private record Known(TokenOwner owner, KeySet keys) {}
 
     public RememberedTokens(Clock clock) {
         this.clock = clock;
     }
 
-    /** Whose token this is; empty when it is not known to count by these keys. */
+    /** Returns the token's owner, or empty if the token is not cached as valid for this key set. */
     public Optional<TokenOwner> owner(Secret token, KeySet keys) {
         Known known = tokens.get(hash(token));
         return known != null

@@ -6,15 +6,15 @@ import java.net.URI;
 import java.util.Optional;
 
 /**
- * How people log in at an issuer and come back to the console. Immutable.
+ * The config for logging in to the console through an identity provider. Immutable.
  *
- * @param clientId what the issuer calls this cluster
- * @param secret empty for a client without one
- * @param discovery where the issuer tells its addresses; asked for those that are not set
- * @param authorization where the browser is sent
- * @param token where codes are changed into tokens
- * @param origin of the console as browsers know it; empty: as they ask for it
- * @param sessionMs how long a login lasts; 0: as long as its token
+ * @param clientId this cluster's OAuth client ID
+ * @param secret the client secret; empty for a public client
+ * @param discovery the discovery URL, queried for endpoints that are not configured
+ * @param authorization the authorization endpoint, to which the browser is redirected
+ * @param token the token endpoint, which exchanges codes for tokens
+ * @param origin the console's origin as browsers see it; empty to derive it from the request
+ * @param sessionMs the session lifetime; 0 for the lifetime of the token
  */
 public record SignInSettings(
         String clientId,
@@ -28,9 +28,9 @@ public record SignInSettings(
     private static final String PREFIX = "oauth.console.";
 
     /**
-     * Reads the settings; empty where people log in by passwords alone.
+     * Reads the config, or returns empty if only password login is enabled.
      *
-     * @throws IllegalArgumentException with a sentence about what is missing or cannot be used
+     * @throws IllegalArgumentException if a value is missing or invalid
      */
     public static Optional<SignInSettings> of(PortConfig port, Optional<IssuerSettings> issuer) {
         Optional<String> client = text(port, "client.id");

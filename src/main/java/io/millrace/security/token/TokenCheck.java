@@ -25,15 +25,15 @@ import org.jose4j.keys.resolvers.JwksVerificationKeyResolver;
 import org.jose4j.lang.JoseException;
 
 /**
- * Says whether a token counts: signed with a key of the issuer, for this cluster, and in time. Takes about a millisecond. Thread-safe
- * because it has no state of its own.
+ * Validates a JWT: it must be signed with one of the identity provider's keys, intended for this cluster, and within
+ * its validity period. Takes about a millisecond. Stateless and thread-safe.
  *
- * <p>What a token says of where its keys are is not looked at: only the issuer that the settings name is ever asked.
+ * <p>Key locations in the token are ignored. Only the configured provider is ever contacted.
  */
 public final class TokenCheck {
     private static final int MAX_CHARS = 16 << 10;
 
-    /** Those with a public key: with any other, whoever can check tokens could make them. */
+    /** Asymmetric algorithms only: with a symmetric one, anyone who can verify tokens could also forge them. */
     private static final Set<String> ALGORITHMS =
             Set.of("RS256", "RS384", "RS512", "PS256", "PS384", "PS512", "ES256", "ES384", "ES512", "EdDSA");
 
@@ -41,7 +41,10 @@ public final class TokenCheck {
             new AlgorithmConstraints(ConstraintType.PERMIT, ALGORITHMS.toArray(String[]::new));
 
     private static final Refused FORGED = stranger("the token signature does not match the identity provider's key");
-    /** Some issuers write a time far away for "never"; clients count the rest in nanoseconds, which end after 292 years. */
+    /**
+     * Some providers use a far-future expiry for "never". Clients hold the remaining lifetime in nanoseconds, which
+     * overflow after 292 years.
+     */
     private static final long CENTURY_SECONDS = 100L * 365 * 24 * 3600;
 
     private final TokenRules rules;
@@ -52,7 +55,7 @@ public final class TokenCheck {
         this.clock = clock;
     }
 
-    /** Judges a token by the keys that the issuer has told. */
+    /** Validates a token against the provider's keys. */
     public TokenVerdict of(Secret token, KeySet keys) {
         if (token.reveal().length() > MAX_CHARS) {
             return stranger("the token is larger than 16 KB");
@@ -76,14 +79,14 @@ public final class TokenCheck {
             return owner(consumer(candidates).processToClaims(token.reveal()));
         } catch (InvalidJwtException invalid) {
             Refused refused = refused(invalid);
-            // Some issuers give a new key the name of the one before, or none.
+            // Some providers reuse the previous key ID for a new key, or set no key ID.
             return refused.equals(FORGED) ? new UnknownKey(refused) : refused;
         } catch (MalformedClaimException malformed) {
             return stranger("the token's claims are malformed");
         }
     }
 
-    /** Whether a token that counted has not ended since. */
+    /** Returns whether a previously accepted token is still unexpired. */
     public boolean counts(TokenOwner owner) {
         return clock.nowMs() < owner.endMs();
     }
@@ -130,7 +133,7 @@ public final class TokenCheck {
                 name.get(), Claims.texts(claims, rules.groupsClaim()), trace(claims), endSeconds * 1000));
     }
 
-    /** Issuer and number of a token, as far as it names them: enough to find it in the issuer's log, too little to use it. */
+    /** Returns the token's issuer and ID, if present: enough to find it in the provider's log, but not to use it. */
     private static String trace(JwtClaims claims) {
         return Stream.of("iss", "jti")
                 .filter(claims::hasClaim)
@@ -142,7 +145,7 @@ public final class TokenCheck {
         return " (" + trace(claims) + ")";
     }
 
-    /** In words of our own: those of the library may quote all that a token says. */
+    /** Uses our own messages, because the library's may quote all the claims of the token. */
     private Refused refused(InvalidJwtException invalid) {
         JwtClaims claims = invalid.getJwtContext().getJwtClaims();
         if (claims == null || invalid.hasErrorCode(ErrorCodes.SIGNATURE_INVALID)) {

@@ -3,11 +3,11 @@ package io.millrace.security.token;
 import java.util.Set;
 
 /**
- * Who showed a token that counts. Immutable.
+ * The subject of a valid token. Immutable.
  *
- * @param groups that the issuer has put the user into
- * @param trace issuer and number of the token, for logs: the token itself is a secret
- * @param endMs from when on the token counts no more, in time since the epoch
+ * @param groups the groups that the identity provider assigned to the user
+ * @param trace the token's issuer and ID, for logging; the token itself is secret
+ * @param endMs the token's expiry time, in epoch milliseconds
  */
 public record TokenOwner(String name, Set<String> groups, String trace, long endMs) {
     public TokenOwner {

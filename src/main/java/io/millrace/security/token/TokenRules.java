@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a token has to say to count. Immutable.
+ * The claims that a token must have to be valid. Immutable.
  *
- * @param audiences one of which it must be for; empty: anybody
- * @param issuer empty: whoever has signed it
- * @param nameClaim claim with the name of the user
- * @param groupsClaim claim with the user's groups; empty: none are looked at
- * @param nonce what the token has to repeat, where it is for one login of a person
+ * @param audiences the token must name one of these; empty to accept any audience
+ * @param issuer the expected issuer; empty to accept any
+ * @param nameClaim the claim that holds the user name
+ * @param groupsClaim the claim that holds the user's groups; empty to ignore groups
+ * @param nonce the nonce that the token must echo, if it belongs to a browser login
  */
 public record TokenRules(
         List<String> audiences,
@@ -27,7 +27,7 @@ public record TokenRules(
         audiences = List.copyOf(audiences);
     }
 
-    /** Rules for tokens that count until they end. */
+    /** Creates the requirements for tokens that are valid until they expire, without a nonce. */
     public TokenRules(
             List<String> audiences,
             Optional<String> issuer,
@@ -39,9 +39,9 @@ public record TokenRules(
     }
 
     /**
-     * The same for the ID token of one login.
+     * Returns these requirements adapted for the ID token of one browser login.
      *
-     * @param clientId whom it must be for
+     * @param clientId the required audience
      */
     public TokenRules ofLogin(String clientId, String once) {
         return new TokenRules(
@@ -49,9 +49,9 @@ public record TokenRules(
     }
 
     /**
-     * Reads the settings of a port.
+     * Reads the requirements from a listener's config.
      *
-     * @throws IllegalArgumentException with a sentence when they leave open whose tokens count
+     * @throws IllegalArgumentException if the config does not specify which tokens to accept
      */
     public static TokenRules of(PortConfig port) {
         List<String> audiences = port.texts(PREFIX + "expected.audience").stream()

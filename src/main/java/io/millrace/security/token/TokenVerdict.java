@@ -1,20 +1,20 @@
 package io.millrace.security.token;
 
-/** What a node makes of a token. Immutable; shows nothing of the token. */
+/** The result of validating a token. Immutable; never exposes the token. */
 public sealed interface TokenVerdict {
-    /** The token counts. */
+    /** The token is valid. */
     record Accepted(TokenOwner owner) implements TokenVerdict {}
 
     /**
-     * The token does not count.
+     * The token is invalid.
      *
-     * @param user whom it names; empty where nobody vouches for that
-     * @param reason for this node's own log, never for the client
+     * @param user the user named in the token; empty if the name is unverified
+     * @param reason for the broker log only; never sent to the client
      */
     record Refused(String user, String reason) implements TokenVerdict {
         private static final int MAX_LENGTH = 500;
 
-        /** Both quote what a stranger sent, of whatever length. */
+        /** Both fields quote untrusted input of arbitrary length. */
         public Refused {
             user = shortened(user);
             reason = shortened(reason);
@@ -26,9 +26,9 @@ public sealed interface TokenVerdict {
     }
 
     /**
-     * The issuer has not told the key of this signature; it may be a new one.
+     * The signing key is not in the provider's key set. It may be a new key.
      *
-     * @param otherwise what holds if the issuer has no such key
+     * @param otherwise the result if the provider has no such key
      */
     record UnknownKey(Refused otherwise) implements TokenVerdict {}
 }

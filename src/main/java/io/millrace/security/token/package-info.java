@@ -1,6 +1,6 @@
 /**
- * Tokens that an issuer vouches for (JWT, OpenID Connect): whether one counts, and whose it is. Pure: time and the issuer's keys come in
- * through constructors. May use common, config, security.keys and security.login.
+ * Validates tokens from an identity provider (JWT, OpenID Connect) and extracts their subject. Pure: the clock and the
+ * provider's keys are injected through constructors. May use common, config, security.keys and security.login.
  */
 @NullMarked
 package io.millrace.security.token;
