@@ -1,14 +1,14 @@
 package io.millrace.deadletter;
 
-/** Why a record became a dead letter. */
+/** The reason that a record was sent to the DLQ. */
 public enum DeadLetterReason {
     /** A share consumer rejected it. */
     REJECTED("rejected", "Offset rejected by client."),
 
-    /** It was delivered to a share group as often as it may be. */
+    /** It reached the share group's delivery count limit. */
     DELIVERY_LIMIT("delivery-limit", "Offset delivery count exceeded the threshold."),
 
-    /** Somebody gave it up for a group that commits positions. */
+    /** It was sent to the DLQ on request, on behalf of a consumer group. */
     NACK("nack", "Record sent to the DLQ on request.");
 
     private final String label;
@@ -19,12 +19,12 @@ public enum DeadLetterReason {
         this.message = message;
     }
 
-    /** For programs. */
+    /** Returns the machine-readable label. */
     public String label() {
         return label;
     }
 
-    /** For people, in Kafka's words where Kafka has them. */
+    /** Returns the human-readable message, in Kafka's wording where Kafka has one. */
     public String message() {
         return message;
     }

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The topics that groups may write dead letters to. Thread-safe because it has no state of its own. */
+/** Resolves and validates the DLQ topics of groups. Thread-safe because it has no state of its own. */
 public final class DeadLetterTopics {
     private static final String ENABLE = "errors.deadletterqueue.group.enable";
 
@@ -30,7 +30,7 @@ public final class DeadLetterTopics {
         this.configs = configs;
     }
 
-    /** The topic of a group, created if that is allowed; refused with a sentence that says what to change. */
+    /** Returns the group's DLQ topic, creating it if that is allowed. An error message says what to change. */
     public Future<Outcome<TopicRegistration>> find(String groupId, DeadLetterConfig config) {
         String name = config.topic();
         if (!config.wanted()) {
@@ -62,18 +62,18 @@ public final class DeadLetterTopics {
                                 + topic.name() + " -c " + ENABLE + "=true");
     }
 
-    /** What a group wants done with records that it gives up. */
+    /** Returns the group's DLQ config. */
     public DeadLetterConfig configOf(String groupId) {
         Map<String, String> own = cluster.image().dynamicConfigs().groups().getOrDefault(groupId, Map.of());
         return GroupOverrides.of(configs.effective(), own).deadLetters();
     }
 
-    /** Whether a topic is one for dead letters. */
+    /** Returns whether the topic is enabled as a DLQ. */
     public boolean takesLetters(TopicRegistration topic) {
         return configs.effective(topic).takesDeadLetters();
     }
 
-    /** Somebody else may have been faster. */
+    /** Handles the creation result. Another request may have created the topic first. */
     private Outcome<TopicRegistration> made(String name, Outcome<TopicRegistration> outcome) {
         boolean faster = outcome instanceof Outcome.Refused<TopicRegistration> refused
                 && refused.refusal().reason() == Reason.TOPIC_ALREADY_EXISTS;
@@ -81,7 +81,7 @@ public final class DeadLetterTopics {
         return faster && known.isPresent() ? admit(known.get()) : outcome;
     }
 
-    /** Most bytes of one batch there. */
+    /** Returns the topic's maximum batch size. */
     int maxBytes(TopicRegistration topic) {
         return configs.effective(topic).maxMessageBytes();
     }

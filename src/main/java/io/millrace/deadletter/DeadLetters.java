@@ -16,7 +16,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.LongPredicate;
 
-/** Writes dead letters, each after its record in the order of the source. Thread-safe because only its meters change. */
+/** Writes DLQ records in the order of their source records. Thread-safe because only its metrics are mutable. */
 public final class DeadLetters {
     private static final short ACKS_ALL = -1;
     private static final int TIMEOUT_MS = 30_000;
@@ -26,10 +26,10 @@ public final class DeadLetters {
     private final Clock clock;
     private final LetterMeters meters;
 
-    /** Appends to partitions, whichever node leads them. */
+    /** Appends to partitions on whichever broker leads them. */
     @FunctionalInterface
     public interface Appends {
-        /** One outcome for each command, in the same order. */
+        /** Returns one outcome per command, in the same order. */
         Future<List<Outcome<AppendReply>>> append(List<AppendCommand> commands, short acks, int timeoutMs);
     }
 
@@ -41,11 +41,12 @@ public final class DeadLetters {
     }
 
     /**
-     * Writes the letters of some records. When it is refused, some may be written nevertheless: whoever tries again writes those twice.
+     * Writes a DLQ record for each selected source record. Some may have been written even if this returns an error, so
+     * a retry can create duplicates.
      *
-     * @param batches as they were read, the last one whole
-     * @param which offsets of the records that are given up
-     * @return how many letters were written; offsets without a record have none
+     * @param batches the source batches as read from the log, ending with a complete batch
+     * @param which selects the offsets to send to the DLQ
+     * @return the number of DLQ records written; offsets without a record are skipped
      */
     public Future<Outcome<Integer>> write(
             Obituary obituary, DeadLetterConfig config, ByteBuffer batches, LongPredicate which) {

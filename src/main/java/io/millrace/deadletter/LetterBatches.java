@@ -10,10 +10,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Makes dead letters of records, in batches that their topic takes. Confined to its user. */
+/** Builds DLQ records in batches that fit the DLQ topic's size limit. Not thread-safe. */
 final class LetterBatches {
     private static final int MAX_BATCH_BYTES = 512 << 10;
-    /** What a record takes in a batch beside its key, value and headers, and what our headers take, at most but for the error. */
+    /** An upper bound on the record framing plus the DLQ headers, excluding the error text. */
     private static final int OVERHEAD_BYTES = 1_000;
 
     private final Obituary obituary;
@@ -26,10 +26,10 @@ final class LetterBatches {
     private int count;
 
     /**
-     * Begins with no letter.
+     * Creates an empty builder.
      *
-     * @param copies whether letters have key, value and headers of their records
-     * @param maxBytes of one batch: {@code max.message.bytes} of the topic
+     * @param copies whether DLQ records include the key, value and headers of the source record
+     * @param maxBytes the DLQ topic's {@code max.message.bytes}
      */
     LetterBatches(Obituary obituary, boolean copies, int maxBytes, long nowMs) {
         this.obituary = obituary;
@@ -42,7 +42,7 @@ final class LetterBatches {
         return count;
     }
 
-    /** Adds the letter of the record at hand. */
+    /** Adds a DLQ record for the reader's current record. */
     void add(RecordReader record, Compression compression) throws CorruptRecordException {
         count++;
         if (!copies) {
@@ -61,7 +61,10 @@ final class LetterBatches {
         }
     }
 
-    /** A record that fits its own topic compressed may still be too large for this one: then its letter only says where it is. */
+    /**
+     * A record that fits its source topic when compressed may still be too large for the DLQ topic. Its DLQ record then
+     * only points to it.
+     */
     private void addLarge(RecordReader record, Compression compression, List<RecordHeader> own)
             throws CorruptRecordException {
         close();
@@ -110,7 +113,7 @@ final class LetterBatches {
         }
     }
 
-    /** All batches, in the order of the records. */
+    /** Returns all batches, in record order. */
     List<ByteBuffer> end() {
         close();
         return done;

@@ -11,14 +11,15 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The headers of dead letters: those of the record first and unchanged, then Kafka's six, then ours. All are text. Stateless.
+ * Reads and writes the headers of DLQ records: first the unchanged source headers, then Kafka's six, then Millrace's
+ * own. All added values are text. Stateless.
  *
  * <pre>
- *  __dlq.errors.topic, .partition, .offset   where the record is        dlq.reason      a word for programs
- *  __dlq.errors.group                        who gave it up             dlq.error       what the consumer said
- *  __dlq.errors.delivery.count               after how many deliveries  dlq.member      who had it last
- *  __dlq.errors.message                      a sentence                 dlq.timestamp   of the record, in ms
- *                                                                       dlq.redrives    how often it came back before
+ *  __dlq.errors.topic, .partition, .offset   the source record    dlq.reason      a machine-readable label
+ *  __dlq.errors.group                        the group ID         dlq.error       the consumer's error text
+ *  __dlq.errors.delivery.count               the delivery count   dlq.member      the last consumer
+ *  __dlq.errors.message                      a readable reason    dlq.timestamp   the source timestamp, in ms
+ *                                                                 dlq.redrives    the number of earlier redrives
  * </pre>
  */
 public final class LetterHeaders {
@@ -63,11 +64,11 @@ public final class LetterHeaders {
     }
 
     /**
-     * What the headers of a dead letter say, whether we wrote it or Kafka did. Immutable.
+     * The parsed headers of a DLQ record written by Millrace or Kafka. Immutable.
      *
-     * @param own headers of the record itself
-     * @param timestampMs of the record; -1 when the letter does not say
-     * @param reason empty in letters of Kafka
+     * @param own the headers of the source record
+     * @param timestampMs the source record's timestamp; -1 if absent
+     * @param reason empty in DLQ records written by Kafka
      */
     public record Letter(
             List<RecordHeader> own,
@@ -82,7 +83,10 @@ public final class LetterHeaders {
             long timestampMs,
             int redrives) {}
 
-    /** Reads headers; empty when they are not those of a dead letter. One that died again is read as it died last. */
+    /**
+     * Parses the headers, or returns empty if they are not those of a DLQ record. If the record was sent to a DLQ more
+     * than once, the latest headers apply.
+     */
     public static Optional<Letter> read(List<RecordHeader> headers) {
         int begin = headers.size() - 1;
         while (begin >= 0 && !headers.get(begin).key().equals(TOPIC)) {

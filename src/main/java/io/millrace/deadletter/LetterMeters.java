@@ -6,14 +6,14 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 
-/** Counts dead letters by group, as Kafka does. Thread-safe because map and counters are. */
+/** Per-group DLQ metrics, matching Kafka's. Thread-safe because the map and the counters are. */
 public final class LetterMeters implements FigureSource {
-    /** Those beyond are counted together, under an empty name. */
+    /** Further groups are counted together under an empty name. */
     private static final int MAX_GROUPS = 1_000;
 
     private final Map<String, Meter> groups = new ConcurrentHashMap<>();
 
-    /** The letters of one group. Thread-safe because its counters are. */
+    /** The counters of one group. Thread-safe. */
     static final class Meter {
         private final LongAdder letters = new LongAdder();
         private final LongAdder requests = new LongAdder();

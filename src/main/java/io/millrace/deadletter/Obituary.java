@@ -3,12 +3,12 @@ package io.millrace.deadletter;
 import io.millrace.common.TopicPartition;
 
 /**
- * What is to be said of records that a group gives up, all for the same reason. Immutable.
+ * The failure metadata of records that a group sends to the DLQ for the same reason. Immutable.
  *
- * @param deliveries how often they were delivered; 0 when nobody counts
- * @param member client and host that had them last; empty when that is not known
- * @param error what that client, or a person, said; may be empty
- * @param redrives how often they came back from a dead-letter topic before
+ * @param deliveries the delivery count; 0 if deliveries are not counted
+ * @param member the client and host that last acquired the records; empty if unknown
+ * @param error the error text from that client or an operator; may be empty
+ * @param redrives the number of earlier redrives
  */
 public record Obituary(
         String groupId,

@@ -1,6 +1,7 @@
 /**
- * Dead letters (KIP-1191): copies of records that a group gives up, with who gave them up and why, in the dead-letter topic of that group.
- * May use cluster, cluster.controller, common, config, metrics, record, service.data and service.metadata.
+ * Dead-letter queues (KIP-1191). Copies the records that a group fails to process to its DLQ topic, with the consumer
+ * and the failure reason. May use cluster, cluster.controller, common, config, metrics, record, service.data and
+ * service.metadata.
  */
 @NullMarked
 package io.millrace.deadletter;

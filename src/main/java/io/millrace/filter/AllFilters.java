@@ -3,7 +3,10 @@ package io.millrace.filter;
 import java.util.List;
 import java.util.Optional;
 
-/** Wants what each of some filters wants; asks them in order, up to the first that does not. Confined like its filters. */
+/**
+ * The conjunction of several filters, evaluated in order up to the first that does not match. Thread-confined like its
+ * filters.
+ */
 final class AllFilters implements RecordFilter {
     private final List<RecordFilter> filters;
 

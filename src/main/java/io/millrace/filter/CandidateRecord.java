@@ -5,7 +5,9 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The record that a filter is asked about: a view that is valid for the one call. Nobody moves or writes its buffers. */
+/**
+ * The record under test: a view that is valid only during the call. Its buffers must not be modified or repositioned.
+ */
 public interface CandidateRecord {
     int partition();
 
@@ -19,6 +21,6 @@ public interface CandidateRecord {
     @Nullable
     ByteBuffer value();
 
-    /** Decoded at each call, so that whoever does not ask does not pay. */
+    /** Decodes the headers on each call, so that filters that ignore them pay nothing. */
     List<RecordHeader> headers();
 }

@@ -1,16 +1,16 @@
 package io.millrace.filter;
 
-/** What became of an expression that is to be a filter. */
+/** The result of compiling a filter expression. */
 public sealed interface FilterCompilation {
-    /** It is one. */
+    /** The expression compiled successfully. */
     record Compiled(RecordFilter filter) implements FilterCompilation {}
 
     /**
-     * It is none.
+     * The expression is invalid.
      *
-     * @param line of the fault, from 1 on
-     * @param column of the fault, from 1 on
-     * @param message what is wrong and what to do, for a person
+     * @param line the 1-based line of the error
+     * @param column the 1-based column of the error
+     * @param message a user-facing description of the error and its fix
      */
     record Faulty(int line, int column, String message) implements FilterCompilation {}
 }

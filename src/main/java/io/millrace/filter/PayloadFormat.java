@@ -12,17 +12,17 @@ import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** What the bytes of a key or a value are taken for where nobody says what they are. */
+/** The inferred format of a key or value that has no declared one. */
 public enum PayloadFormat {
-    /** There are none: a null key, or the value of a tombstone. */
+    /** A null key or the value of a tombstone. */
     NULL,
-    /** One object or array of JSON. */
+    /** A single JSON object or array. */
     JSON,
-    /** UTF-8 that a person can read; plain numbers, too. */
+    /** Printable UTF-8, including plain numbers. */
     TEXT,
-    /** Four bytes that are no text: a big-endian integer. */
+    /** Four bytes that are not text, read as a big-endian integer. */
     INT32,
-    /** Eight bytes that are no text: a big-endian integer. */
+    /** Eight bytes that are not text, read as a big-endian integer. */
     INT64,
     /** Anything else. */
     BINARY;
@@ -30,17 +30,17 @@ public enum PayloadFormat {
     private static final JsonFactory FACTORY = new JsonFactory();
     private static final int WINDOW_CHARS = 1024;
 
-    /** Begins a colour of a terminal, as in lines of logs. */
+    /** Starts an ANSI color sequence, as found in log lines. */
     private static final char ESCAPE = 0x1b;
 
     private static final String IN_TEXTS = "\t\n\r\f" + ESCAPE;
 
-    /** As APIs name it: {@code json}, {@code int64} and so on. */
+    /** Returns the name used in APIs, such as {@code json} or {@code int64}. */
     public String lowerName() {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** What these bytes are. The cost is a look at each byte, and a second one for what begins like JSON. */
+    /** Detects the format. This takes one pass over the bytes, and a second one if they start like JSON. */
     public static PayloadFormat of(@Nullable ByteBuffer payload) {
         if (payload == null) {
             return NULL;
@@ -56,8 +56,8 @@ public enum PayloadFormat {
     }
 
     /**
-     * UTF-8 without control characters, but for those that texts have: tabs, ends of lines and pages, colours of a terminal, and 0x7F, which
-     * JSON allows in any string.
+     * Returns whether the bytes are UTF-8 without control characters, except for tabs, line and page breaks, ANSI
+     * escapes, and 0x7F, which JSON allows in any string.
      */
     static boolean isText(ByteBuffer payload) {
         CharsetDecoder decoder = StandardCharsets.UTF_8

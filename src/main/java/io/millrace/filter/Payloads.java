@@ -5,13 +5,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
-/** Keys and values as text for people. Stateless. */
+/** Renders keys and values as human-readable text. Stateless. */
 public final class Payloads {
     private static final HexFormat HEX = HexFormat.of();
 
     private Payloads() {}
 
-    /** A copy of the bytes. */
+    /** Returns a copy of the bytes. */
     public static byte[] bytes(ByteBuffer payload) {
         return bytes(payload, payload.remaining());
     }
@@ -23,8 +23,8 @@ public final class Payloads {
     }
 
     /**
-     * The text of a payload in its format, of its first {@code maxBytes} at most: JSON and text as they are, integers in decimal,
-     * the rest in hexadecimal. Characters are not cut in two.
+     * Renders at most the first {@code maxBytes} of a payload: JSON and text verbatim, integers in decimal, and
+     * anything else in hexadecimal. Never splits a character.
      */
     public static String text(@Nullable ByteBuffer payload, PayloadFormat format, int maxBytes) {
         if (payload == null) {
@@ -40,7 +40,7 @@ public final class Payloads {
         };
     }
 
-    /** The longest start of at most {@code maxBytes} that ends between two characters. */
+    /** Returns the length of the longest prefix of at most {@code maxBytes} that ends on a character boundary. */
     private static int wholeCharacters(ByteBuffer payload, int maxBytes) {
         if (payload.remaining() <= maxBytes) {
             return payload.remaining();

@@ -4,41 +4,41 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Says which records are wanted. Confined to one user at a time.
+ * A predicate on records. Not thread-safe.
  *
  * <ol>
- *   <li>The answer depends on the record alone.
- *   <li>The time of one call is bounded by the size of the record and of the filter.
- *   <li>A record that the filter does not fit is {@link Verdict#FAILED}; nothing is thrown.
+ * <li>The result depends only on the record.
+ * <li>The time per call is bounded by the sizes of the record and the filter.
+ * <li>If the filter cannot be evaluated for a record, the result is {@link Verdict#FAILED}. No exception is thrown.
  * </ol>
  */
 public interface RecordFilter {
-    /** What a filter says of a record. */
+    /** The result of testing a record. */
     enum Verdict {
         ACCEPTED,
         REJECTED,
-        /** The filter cannot be applied to this record: not wanted, but worth telling. */
+        /** The filter cannot be evaluated for this record. It does not match, and the failure should be reported. */
         FAILED
     }
 
     Verdict test(CandidateRecord record);
 
-    /** Why the first record failed that did, in words. */
+    /** Returns the error message of the first failed evaluation. */
     default Optional<String> firstFailure() {
         return Optional.empty();
     }
 
-    /** A field that the filter asks for and that no record had so far, as a sentence with what there is instead. */
+    /** Describes a referenced field that no record has had so far, and the fields found instead. */
     default Optional<String> missingField() {
         return Optional.empty();
     }
 
-    /** The fields that the filter asks for, each as the names from {@code key}, {@code value} or {@code headers} down. */
+    /** Returns the referenced fields, each as a path from {@code key}, {@code value} or {@code headers}. */
     default List<List<String>> fields() {
         return List.of();
     }
 
-    /** A filter that wants what all of these want; with none of them, everything. */
+    /** Returns the conjunction of the filters. An empty list matches every record. */
     static RecordFilter allOf(List<RecordFilter> filters) {
         return filters.size() == 1 ? filters.get(0) : new AllFilters(filters);
     }

@@ -7,20 +7,23 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Wants records that hold some text in one place; letters of ASCII match in either case. The bytes are searched as they are, without
- * being decoded. Immutable.
+ * Matches records that contain a string in a given part, ignoring ASCII case. The raw bytes are searched without
+ * decoding. Immutable.
  */
 public final class TextFilter implements RecordFilter {
-    /** Where the text is looked for. */
+    /** The part of the record to search. */
     public enum Place {
         KEY,
         VALUE,
-        /** In the name or the value of any header, or, for a text {@code name=value}, in the value of the one of that name. */
+        /**
+         * The name or value of any header. For a search string {@code name=value}, the value of the header with that
+         * name.
+         */
         HEADER,
-        /** In the key, the value, or the name or value of any header. */
+        /** The key, the value, or the name or value of any header. */
         TEXT;
 
-        /** As APIs name it. */
+        /** Returns the name used in APIs. */
         public String lowerName() {
             return name().toLowerCase(Locale.ROOT);
         }
@@ -78,7 +81,10 @@ public final class TextFilter implements RecordFilter {
                 || contains(header.value(), text);
     }
 
-    /** Whether the bytes are somewhere in the buffer; of text without a repeating start this is one pass. */
+    /**
+     * Returns whether the buffer contains the bytes. Takes a single pass unless the search string has a repeating
+     * prefix.
+     */
     private static boolean contains(@Nullable ByteBuffer buffer, byte[] wanted) {
         if (buffer == null) {
             return false;

@@ -5,7 +5,7 @@ import io.millrace.table.TableColumns;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** The lowest and the highest value of a column, in a row group or in a file. Confined to its owner. */
+/** The minimum and maximum of a column in a row group or a file. Not thread-safe. */
 sealed interface Bounds permits NumberBounds, FractionBounds, BytesBounds {
     static Bounds of(Leaf leaf) {
         return switch (leaf.storage().kind()) {
@@ -20,25 +20,25 @@ sealed interface Bounds permits NumberBounds, FractionBounds, BytesBounds {
         };
     }
 
-    /** Looks at values in plain encoding. */
+    /** Updates the bounds from plain-encoded values. */
     void look(ByteBuilder values, int count);
 
-    /** Takes in what another one of the same column has found. */
+    /** Merges other bounds of the same column into these. */
     void merge(Bounds other);
 
-    /** As Parquet's statistics have it; null where nothing is known, or it would be long. */
+    /** Returns the minimum for Parquet statistics, or null if it is unknown or too long. */
     byte @Nullable [] lowest();
 
     byte @Nullable [] highest();
 
-    /** As Iceberg's manifests have it. */
+    /** Returns the lower bound for Iceberg manifests. */
     @Nullable
     ByteBuffer lower();
 
     @Nullable
     ByteBuffer upper();
 
-    /** How many values are no numbers; -1 where there is no such thing. */
+    /** Returns the number of NaN values, or -1 if the type has no NaN. */
     default long nanCount() {
         return -1;
     }

@@ -5,7 +5,7 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.util.Arrays;
 
-/** Bytes that grow at their end, numbers with the lowest byte first. Confined to its owner. */
+/** A growable little-endian byte buffer. Not thread-safe. */
 final class ByteBuilder {
     private static final VarHandle INTS = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
     private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
@@ -49,7 +49,7 @@ final class ByteBuilder {
         write(from.bytes, 0, from.size);
     }
 
-    /** Seven bits in each byte, the lowest first. */
+    /** Writes an unsigned varint: seven bits per byte, least significant first. */
     void writeVarint(long value) {
         long left = value;
         for (; (left & ~0x7FL) != 0; left >>>= 7) {
@@ -74,7 +74,7 @@ final class ByteBuilder {
         INTS.set(bytes, position, value);
     }
 
-    /** Room for some bytes that somebody else writes into {@link #array} behind {@link #size}. */
+    /** Ensures capacity for bytes that the caller writes directly into {@link #array} after {@link #size}. */
     void reserve(int count) {
         if (count > bytes.length - size) {
             long doubled = Math.max(64, 2L * bytes.length);
@@ -90,7 +90,7 @@ final class ByteBuilder {
         size = sizeExclusive;
     }
 
-    /** Empties it, and gives back memory that was far from being used. */
+    /** Empties the buffer, and frees its array if that was mostly unused. */
     void clear() {
         if (bytes.length > 4L * size) {
             release();
@@ -98,7 +98,7 @@ final class ByteBuilder {
         size = 0;
     }
 
-    /** Empties it for good: its array may be somebody else's from now on. */
+    /** Empties the buffer permanently. Its array may be reused elsewhere from now on. */
     void release() {
         SpareArrays.SHARED.give(bytes);
         bytes = NONE;

@@ -7,14 +7,14 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Of text, bytes and long decimals. Iceberg's bounds are short: the begin of the lowest value, and the begin of the highest one counted up, so
- * that nothing is above it.
+ * The bounds of string, binary and long decimal columns. Iceberg bounds are truncated: the lower bound is a prefix of
+ * the minimum, and the upper bound is an incremented prefix of the maximum.
  */
 final class BytesBounds implements Bounds {
-    /** Characters of text, or bytes, of a bound. */
+    /** The maximum length of a bound, in characters for strings and in bytes otherwise. */
     private static final int MOST = 16;
 
-    /** Values up to this length stand whole in Parquet's statistics. */
+    /** Only values up to this length are stored in Parquet statistics. */
     private static final int MOST_WHOLE_BYTES = 64;
 
     private final boolean isText;
@@ -75,7 +75,7 @@ final class BytesBounds implements Bounds {
                 : Arrays.compareUnsigned(one, oneStart, oneEnd, other, otherStart, otherEnd);
     }
 
-    /** Where a bound ends that begins at this place. */
+    /** Returns the end of the truncated bound that begins at {@code start}. */
     private int cut(byte[] bytes, int start, int end) {
         if (isExact || end - start <= MOST) {
             return end;
@@ -94,7 +94,7 @@ final class BytesBounds implements Bounds {
         return index;
     }
 
-    /** The first text behind all that begin with this one. */
+    /** Returns the smallest string greater than all strings with this prefix, or null if there is none. */
     private static byte @Nullable [] nextText(byte[] text) {
         int[] chars = new String(text, StandardCharsets.UTF_8).codePoints().toArray();
         for (int last = chars.length - 1; last >= 0; last--) {

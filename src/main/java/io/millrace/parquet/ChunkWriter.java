@@ -8,8 +8,8 @@ import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes what a column has in a row group: a dictionary where values come again, and one page. Old encodings alone, which every reader
- * knows. Confined to its file.
+ * Writes a column chunk: a dictionary page if values repeat, and one data page. Uses only the older encodings that
+ * every reader supports. Confined to its file.
  */
 final class ChunkWriter implements AutoCloseable {
     private static final int PLAIN = 0;
@@ -32,12 +32,12 @@ final class ChunkWriter implements AutoCloseable {
         compressor.setLevel(Zstd.defaultCompressionLevel());
     }
 
-    /** Where the file ends so far. */
+    /** Returns the current file position. */
     long position() {
         return position;
     }
 
-    /** What has been written, as it was before it was compressed; only differences count. */
+    /** Returns the running total of uncompressed bytes. Only differences are meaningful. */
     long uncompressedBytes() {
         return uncompressedBytes;
     }
@@ -47,7 +47,7 @@ final class ChunkWriter implements AutoCloseable {
         position += length;
     }
 
-    /** Writes the column and its entry for the footer, and adds to what is known of the file's column. */
+    /** Writes the column chunk and its footer entry, and updates the column's file-level totals. */
     void write(Leaf leaf, ThriftBuilder footer, LeafTotals totals) throws IOException {
         long start = position;
         long uncompressedStart = uncompressedBytes;

@@ -3,7 +3,10 @@ package io.millrace.parquet;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** The different values of a column in a row group, and which of them each row has. Only worth it where values come again. */
+/**
+ * The dictionary encoding of a column chunk: its distinct values and the index of each value. Worthwhile only if values
+ * repeat.
+ */
 final class Dictionary {
     private static final int FIRST_LOOK = 1_000;
     private static final int MOST_ENTRIES = 1 << 15;
@@ -13,7 +16,7 @@ final class Dictionary {
     private final int[] indexes;
     private int entryCount;
 
-    /** Positions of entries by their hash; -1 is free. Doubled when half full. */
+    /** A hash table of entry positions, in which -1 marks a free slot. Doubled when half full. */
     private int[] places = new int[256];
 
     private int[] positions = new int[128];
@@ -25,9 +28,9 @@ final class Dictionary {
     }
 
     /**
-     * The dictionary of values in plain encoding; null where there are too many different ones.
+     * Builds a dictionary from plain-encoded values. Returns null if there are too many distinct values.
      *
-     * @param width of each value, 0 where their lengths stand in front
+     * @param width the size of each value, or 0 if values are length-prefixed
      */
     static @Nullable Dictionary of(ByteBuilder values, int width, int valueCount) {
         Dictionary dictionary = new Dictionary(valueCount);
@@ -105,7 +108,7 @@ final class Dictionary {
         }
     }
 
-    /** In plain encoding. */
+    /** Returns the plain-encoded entries. */
     ByteBuilder entries() {
         return entries;
     }
@@ -114,7 +117,7 @@ final class Dictionary {
         return entryCount;
     }
 
-    /** Appends which entry each value is, with the width of those numbers in front. */
+    /** Appends the bit width, followed by the dictionary index of each value. */
     void writeIndexes(ByteBuilder page) {
         int width = HybridEncoder.widthOf(entryCount - 1);
         page.write(width);

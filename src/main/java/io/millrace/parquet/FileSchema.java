@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 
-/** The columns of a file as a tree, and the leaves that values lie in. Confined to its file. */
+/** The schema tree of a file and its leaf columns. Confined to its file. */
 final class FileSchema {
     private static final int REQUIRED = 0;
     private static final int OPTIONAL = 1;
@@ -45,7 +45,7 @@ final class FileSchema {
         return elementCount;
     }
 
-    /** The encoded SchemaElements, one behind the other. */
+    /** Returns the concatenated, encoded SchemaElements. */
     ByteBuilder elements() {
         return elements;
     }
@@ -108,7 +108,7 @@ final class FileSchema {
         thrift.end();
     }
 
-    /** What the stored numbers and bytes stand for, in the older words of Parquet and in the newer ones. */
+    /** Writes the type annotation, both as a legacy converted type and as a logical type. */
     private void meaning(Column column, Plain type) {
         switch (type) {
             case STRING ->

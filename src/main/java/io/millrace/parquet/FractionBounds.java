@@ -4,7 +4,10 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import org.jspecify.annotations.Nullable;
 
-/** Of fractions; what is no number lies between no bounds, and zero is written as the one of its two forms that excludes neither. */
+/**
+ * The bounds of float and double columns. NaN is excluded. A zero bound is written as -0.0 for the minimum and +0.0 for
+ * the maximum.
+ */
 final class FractionBounds implements Bounds {
     private final int width;
     private double lowest = Double.POSITIVE_INFINITY;

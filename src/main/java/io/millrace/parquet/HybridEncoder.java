@@ -1,8 +1,8 @@
 package io.millrace.parquet;
 
 /**
- * Small numbers as Parquet packs them: long runs of the same one as its count, the others in groups of eight with as few bits as the highest
- * needs. Confined to one use.
+ * Encodes small integers in Parquet's RLE and bit-packing hybrid. Long runs are run-length encoded, and other values
+ * are bit-packed in groups of eight. Single-use.
  */
 final class HybridEncoder {
     private static final int GROUP = 8;
@@ -20,7 +20,7 @@ final class HybridEncoder {
         this.width = width;
     }
 
-    /** The bits that numbers up to the highest need, at least one. */
+    /** Returns the bit width needed for values up to {@code highest}, at least 1. */
     static int widthOf(int highest) {
         return Math.max(1, Integer.SIZE - Integer.numberOfLeadingZeros(highest));
     }
@@ -38,7 +38,7 @@ final class HybridEncoder {
     void finish() {
         endRun();
         while (packedCount % GROUP != 0) {
-            packed[packedCount++] = 0; // Readers know how many there are.
+            packed[packedCount++] = 0; // Readers know the value count and ignore the padding.
         }
         writePacked();
     }

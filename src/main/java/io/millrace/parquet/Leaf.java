@@ -5,8 +5,8 @@ import io.millrace.table.ColumnType.Decimal;
 import java.util.List;
 
 /**
- * A column without parts, and its values of the row group at hand, encoded as Parquet's plain encoding has them. It is filled row by row;
- * rows that leave out a column at the top have null there. Confined to its file.
+ * A leaf column and its plain-encoded values for the current row group. It is filled row by row. A top-level column
+ * that a row omits is null. Confined to its file.
  */
 public final class Leaf {
     private final Column column;
@@ -19,7 +19,7 @@ public final class Leaf {
     private final LevelRuns definitions = new LevelRuns();
     private final LevelRuns repetitions = new LevelRuns();
 
-    /** Rows of the group that have something here: the row at hand too, once it was begun. */
+    /** The number of rows written to this column in the row group, including the current row once it is started. */
     private int rows;
 
     private int markedSize;
@@ -34,16 +34,16 @@ public final class Leaf {
     }
 
     /**
-     * Says that there is no value.
+     * Writes a null.
      *
-     * @param definition how many of the optional and repeated parts above it are there
+     * @param definition the number of enclosing optional and repeated fields that are defined
      */
     public void nothing(int repetition, int definition) {
         begin(repetition);
         level(repetition, definition);
     }
 
-    /** Whole numbers, and everything that is stored as one. */
+    /** Writes an integer, or any type that is stored as one. */
     public void put(int repetition, long value) {
         begin(repetition);
         level(repetition, maxDefinition);
@@ -72,7 +72,7 @@ public final class Leaf {
         group.grow(storage.width());
     }
 
-    /** Text, bytes, and decimals in two's complement, the highest byte first, that their column has the digits for. */
+    /** Writes a string, a binary value, or a big-endian two's complement decimal that fits the column's precision. */
     public void put(int repetition, byte[] value) {
         if (storage.kind() == Storage.Kind.BYTES) {
             begin(repetition);
@@ -97,7 +97,7 @@ public final class Leaf {
         }
     }
 
-    /** The first value of a row catches up on rows before it, and can be taken back with the row. */
+    /** On the first value of a row, fills skipped rows with nulls and marks the rollback point. */
     private void begin(int repetition) {
         if (repetition > 0) {
             return;
@@ -128,7 +128,7 @@ public final class Leaf {
         }
     }
 
-    /** Takes back what the row at hand has put here. */
+    /** Rolls back the values of the current row. */
     void abandonRow() {
         if (rows > group.row()) {
             values.truncateTo(markedSize);
@@ -138,7 +138,7 @@ public final class Leaf {
         }
     }
 
-    /** Completes the column, whose rows the group now has. */
+    /** Pads the column with nulls up to the row group's row count. */
     void endGroup() {
         catchUp(group.row());
     }
@@ -150,7 +150,7 @@ public final class Leaf {
         rows = 0;
     }
 
-    /** The file is finished, or nobody will read it. */
+    /** Releases the buffer once the file is finished or abandoned. */
     void release() {
         values.release();
     }
@@ -167,7 +167,7 @@ public final class Leaf {
         return storage;
     }
 
-    /** The definition level of a value that is there. */
+    /** Returns the definition level of a non-null value. */
     public int maxDefinition() {
         return maxDefinition;
     }

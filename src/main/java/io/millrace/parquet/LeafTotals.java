@@ -2,7 +2,7 @@ package io.millrace.parquet;
 
 import io.millrace.table.DataFile.ColumnMetrics;
 
-/** What a file has in one column, over its row groups. Confined to its file. */
+/** Accumulates a column's metrics across the row groups of a file. Confined to its file. */
 final class LeafTotals {
     private final boolean isRepeated;
     private final Bounds bounds;
@@ -22,7 +22,7 @@ final class LeafTotals {
         bounds.merge(found);
     }
 
-    /** Within lists and maps values are not rows, so that nothing follows from them for a query. */
+    /** Values inside lists and maps do not correspond to rows, so their counts and bounds are of no use to queries. */
     ColumnMetrics metrics() {
         return isRepeated
                 ? new ColumnMetrics(sizeBytes, -1, -1, -1, null, null)

@@ -3,25 +3,25 @@ package io.millrace.parquet;
 import java.util.Arrays;
 
 /**
- * The definition or repetition levels of a column, as runs: whoever has no value for thousands of rows takes no memory for them. Confined
- * to its column.
+ * The run-length encoded definition or repetition levels of a column, so that long runs of nulls take almost no memory.
+ * Confined to its column.
  */
 final class LevelRuns {
-    /** Levels are below this. */
+    /** The exclusive upper limit of a level. */
     static final int LIMIT = 64;
 
     private static final int ONE = LIMIT;
     private static final int MOST_IN_RUN = Integer.MAX_VALUE / LIMIT - 1;
     private static final int[] NONE = {};
 
-    /** Each with its length above the level. */
+    /** Each entry packs the run length in the high bits and the level in the low bits. */
     private int[] runs = NONE;
 
     private int count;
     private int markedCount;
     private int markedLast;
 
-    /** Returns how many bytes of memory it took. */
+    /** Appends a run and returns the additional memory used, in bytes. */
     int add(int level, int times) {
         int last = count == 0 ? 0 : runs[count - 1];
         if (count > 0 && last % LIMIT == level && last / LIMIT + (long) times <= MOST_IN_RUN) {
@@ -55,7 +55,7 @@ final class LevelRuns {
         count = 0;
     }
 
-    /** How many there are in all of a level. */
+    /** Returns the number of entries with the given level. */
     int countOf(int level) {
         int found = 0;
         for (int index = 0; index < count; index++) {
@@ -72,7 +72,7 @@ final class LevelRuns {
         return total;
     }
 
-    /** Appends them as a page has them, with their length in front. */
+    /** Appends the levels in data page format, with a length prefix. */
     void write(ByteBuilder page, int highest) {
         int start = page.size();
         page.writeInt(0);

@@ -4,7 +4,7 @@ import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** Of whole numbers, booleans and short decimals. */
+/** The bounds of integer, boolean and short decimal columns. */
 final class NumberBounds implements Bounds {
     private final int width;
     private final boolean isDecimal;

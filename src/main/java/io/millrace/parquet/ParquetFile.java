@@ -15,17 +15,17 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * A data file that is being written. Rows are put into its leaves, one after the other; a row group's worth of them is in memory. Confined to
- * its user, who finishes it or closes it.
+ * Writes a Parquet data file. Rows are written to its leaf columns one at a time, and one row group is buffered in
+ * memory. Not thread-safe; the caller must finish or close it.
  */
 public final class ParquetFile implements AutoCloseable {
     /**
-     * What a row group has in memory before it is written, so that even a single column fits into an array of 2 MB. A file has many; only what is read of
-     * them costs a reader something.
+     * The buffered size at which a row group is written, chosen so that even a single column fits in a 2 MB array. A
+     * file has many row groups, but readers pay only for those that they read.
      */
     static final int GROUP_BYTES = (2 << 20) - (64 << 10);
 
-    /** The least for each column of a group, since each has its entry in the footer. */
+    /** The minimum row group size per column, because each column chunk has a footer entry. */
     private static final int COLUMN_BYTES = 4 << 10;
 
     /** The footer stays in memory until the end. */
@@ -55,7 +55,7 @@ public final class ParquetFile implements AutoCloseable {
         chunks.write(MAGIC, MAGIC.length);
     }
 
-    /** The column of an id, which has no parts. */
+    /** Returns the leaf column with the ID. */
     public Leaf leaf(int columnId) {
         Leaf leaf = leaves.get(columnId);
         if (leaf == null) {
@@ -72,7 +72,7 @@ public final class ParquetFile implements AutoCloseable {
         }
     }
 
-    /** Forgets what was put into the leaves since the last row. */
+    /** Discards the values written since the last complete row. */
     public void abandonRow() {
         schema.leaves().forEach(Leaf::abandonRow);
     }
@@ -94,12 +94,15 @@ public final class ParquetFile implements AutoCloseable {
         group.clear();
     }
 
-    /** Bytes of the file so far, and of the row group in memory, which will take less. */
+    /** Returns the bytes written so far plus the buffered row group, which will shrink when it is written. */
     public long sizeBytes() {
         return chunks.position() + groups.size() + group.sizeBytes() / 4;
     }
 
-    /** Whether further rows should go to another file, so that memory stays bounded: only files of very many columns get there. */
+    /**
+     * Returns whether further rows should go to a new file to bound memory use. Only files with very many columns reach
+     * this limit.
+     */
     public boolean isFull() {
         return groups.size() >= MOST_FOOTER_BYTES;
     }
@@ -108,12 +111,12 @@ public final class ParquetFile implements AutoCloseable {
         return rowCount + group.row();
     }
 
-    /** Writes the rest; the file is complete. */
+    /** Writes the last row group and the footer. */
     public DataFile finish() throws IOException {
         return finish(ByteBuffer.allocate(0));
     }
 
-    /** The same with some bytes directly in front of the footer, which readers of Parquet do not see. */
+    /** Finishes the file with extra bytes directly before the footer, which Parquet readers ignore. */
     public DataFile finish(ByteBuffer unseen) throws IOException {
         if (group.row() > 0) {
             writeGroup();
@@ -146,7 +149,7 @@ public final class ParquetFile implements AutoCloseable {
         return metrics;
     }
 
-    /** Ends the writing of a file that nobody will read; after {@link #finish} it does nothing. */
+    /** Abandons the file. Does nothing after {@link #finish}. */
     @Override
     public void close() throws IOException {
         schema.leaves().forEach(Leaf::release);

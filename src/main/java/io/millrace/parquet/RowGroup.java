@@ -1,11 +1,11 @@
 package io.millrace.parquet;
 
-/** How far the row group at hand is; its columns share it. Confined to its file. */
+/** The row count and size of the current row group, shared by its columns. Confined to its file. */
 final class RowGroup {
     private int row;
     private long sizeBytes;
 
-    /** Complete rows; also the place of the row at hand. */
+    /** Returns the number of complete rows, which is also the index of the current row. */
     int row() {
         return row;
     }

@@ -5,11 +5,11 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Large arrays that files are done with, for those that come next. Made anew for each file, they are what a collection of garbage copies while everybody
- * waits. A few are kept, and given up when memory is short. Thread-safe.
+ * A pool of large arrays that are reused across files. Allocating them per file would make the garbage collector copy
+ * them during stop-the-world pauses. It retains a few, and releases them under memory pressure. Thread-safe.
  */
 final class SpareArrays {
-    /** Of all files in this process: they are written by one or two threads. */
+    /** Shared by all files in the process, which are written by only one or two threads. */
     static final SpareArrays SHARED = new SpareArrays();
 
     private static final int LEAST_BITS = 16;
@@ -19,7 +19,7 @@ final class SpareArrays {
     private final AtomicReferenceArray<@Nullable SoftReference<byte[]>> spares =
             new AtomicReferenceArray<>((MOST_BITS - LEAST_BITS + 1) * OF_EACH_SIZE);
 
-    /** An array of at least so many bytes, with anything in it. */
+    /** Returns an array of at least the given size, with arbitrary content. */
     byte[] take(int leastBytes) {
         int bits = Integer.SIZE - Integer.numberOfLeadingZeros(Math.max(1, leastBytes) - 1);
         if (bits < LEAST_BITS || bits > MOST_BITS) {
@@ -36,7 +36,7 @@ final class SpareArrays {
         return new byte[1 << bits];
     }
 
-    /** Takes an array that nobody looks at any more. */
+    /** Returns an array to the pool. The caller must no longer use it. */
     void give(byte[] array) {
         int bits = Integer.numberOfTrailingZeros(array.length);
         if (Integer.bitCount(array.length) != 1 || bits < LEAST_BITS || bits > MOST_BITS) {

@@ -6,12 +6,12 @@ import io.millrace.table.ColumnType.Plain;
 import java.math.BigInteger;
 
 /**
- * How the values of a type lie in Parquet: Iceberg prescribes it.
+ * The Parquet physical type of a column type, as specified by Iceberg.
  *
- * @param width bytes of each value; 0 where each has its length in front
+ * @param width the size of each value in bytes; 0 if values are length-prefixed
  */
 record Storage(Kind kind, int width) {
-    /** Parquet's types. */
+    /** Parquet's physical types. */
     enum Kind {
         BOOLEAN(0),
         INT32(1),
@@ -21,7 +21,7 @@ record Storage(Kind kind, int width) {
         BYTES(6),
         FIXED(7);
 
-        /** What stands for it in files. */
+        /** The type's code in file metadata. */
         final int code;
 
         Kind(int code) {

@@ -3,8 +3,8 @@ package io.millrace.parquet;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Thrift's compact protocol, in which Parquet writes its headers and its footer. Fields come with rising ids; {@link #begin} and {@link
- * #end} go around the fields of a struct. Confined to its user.
+ * Encodes Thrift's compact protocol, which Parquet uses for page headers and the footer. Fields must be written in
+ * ascending ID order. {@link #begin} and {@link #end} enclose the fields of a struct. Not thread-safe.
  */
 final class ThriftBuilder {
     private static final int TRUE = 1;
@@ -17,7 +17,7 @@ final class ThriftBuilder {
     private static final int SHORT_LIST = 15;
 
     private final ByteBuilder out;
-    /** The last field of each open struct. */
+    /** The last field ID of each open struct. */
     private final int[] lastIds = new int[16];
 
     private int depth;
@@ -85,7 +85,7 @@ final class ThriftBuilder {
         return this;
     }
 
-    /** A struct without fields, as unions have them. */
+    /** Writes an empty struct, as used in unions. */
     ThriftBuilder empty(int id) {
         return begin(id).end();
     }
@@ -105,7 +105,7 @@ final class ThriftBuilder {
         return this;
     }
 
-    /** Begins a list of texts, which follow as {@link #element}. */
+    /** Begins a list of strings, which follow as {@link #element}. */
     ThriftBuilder texts(int id, int count) {
         return list(id, BINARY, count);
     }

@@ -1,6 +1,6 @@
 /**
- * Writes data files in Parquet: column by column, in row groups that fit into memory, with the ids and bounds that Iceberg wants. Pure. May
- * use table and common.
+ * Writes Parquet data files in row groups that fit in memory, with the field IDs and column bounds that Iceberg
+ * requires. Pure. May use table and common.
  */
 @NullMarked
 package io.millrace.parquet;

@@ -10,7 +10,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
 
-/** How many records share consumers have accepted, released, rejected and renewed. Thread-safe: the owners of all groups count here. */
+/**
+ * Counts the records that share consumers have accepted, released, rejected and renewed. Thread-safe; shared by the
+ * verticles of all groups.
+ */
 public final class AcknowledgementMeters implements FigureSource {
     private final Map<Verdict, LongAdder> records = new EnumMap<>(Verdict.class);
 
@@ -33,7 +36,7 @@ public final class AcknowledgementMeters implements FigureSource {
         records.forEach((verdict, count) -> out.sample(count.sum(), "ackType", nameOf(verdict)));
     }
 
-    /** As Kafka writes it. */
+    /** Returns the acknowledgement type as Kafka spells it. */
     private static String nameOf(Verdict verdict) {
         String name = verdict.name();
         return name.charAt(0) + name.substring(1).toLowerCase(Locale.ROOT);

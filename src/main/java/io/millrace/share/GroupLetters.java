@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What the partitions of one share group on this node have in common about dead letters: how many there may be, who had the records, and
- * the alerts. Owned by the host of the group.
+ * The DLQ state shared by one share group's partitions on this broker: the rate limit, the client names of members, and
+ * the alerts. Owned by the group's {@link ShareHost}.
  */
 final class GroupLetters {
     private static final int REMEMBERED_CLIENTS = 1_000;
@@ -22,7 +22,7 @@ final class GroupLetters {
     private final Set<SharePlace> waiting = new HashSet<>();
     private boolean flooded;
 
-    /** Names of members for people, also of those that are gone. */
+    /** Human-readable client names by member ID, including members that have left. */
     private final Map<String, String> clients = new LinkedHashMap<>();
 
     private long clientBytes;
@@ -33,7 +33,7 @@ final class GroupLetters {
     }
 
     void remember(String memberId, String client) {
-        forget(memberId); // So that it comes last again.
+        forget(memberId); // Move it to the end of the eviction order.
         clients.put(memberId, client);
         clientBytes += sizeOf(memberId, client);
         if (clients.size() > REMEMBERED_CLIENTS) {
@@ -54,12 +54,12 @@ final class GroupLetters {
         return clientBytes;
     }
 
-    /** Who a member is or was; empty when nobody knows any more. */
+    /** Returns a member's client name, or an empty string if it is no longer known. */
     String client(String memberId) {
         return clients.getOrDefault(memberId, "");
     }
 
-    /** Whether so many records may be given up now; an alert is raised when they are too many. */
+    /** Returns whether this many records may be sent to the DLQ now. Raises an alert if the rate limit is exceeded. */
     boolean mayGiveUp(long records, ShareConfig config) {
         if (brake.admit(records, config.maxLettersPerMinute(), services.clock().monotonicMs())) {
             return true;
@@ -97,13 +97,13 @@ final class GroupLetters {
         }
     }
 
-    /** Letters of a partition cannot be written at the moment. */
+    /** Raises the alert that a partition's DLQ writes are failing. */
     void stuck(SharePlace place, String message) {
         waiting.add(place);
         services.alerts().raise(Kind.DEAD_LETTERS, groupId, message);
     }
 
-    /** Those of a partition are written again, or are not this node's any more. */
+    /** Records that a partition's DLQ writes succeed again, or that this broker no longer leads it. */
     void flowing(SharePlace place) {
         if (waiting.remove(place) && waiting.isEmpty()) {
             services.alerts().clear(Kind.DEAD_LETTERS, groupId);

@@ -33,8 +33,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A partition that this node leads, in one share group: reads records for consumers and hands them over. Owned by the host of the group;
- * one read at a time, so that no two consumers are read the same records.
+ * A share-partition that this broker leads. Reads records from the log and acquires them for consumers. Owned by the
+ * group's {@link ShareHost}. Only one read runs at a time, so that the same records are not read for two consumers.
  */
 final class HostedShare {
     private static final Logger log = LoggerFactory.getLogger(HostedShare.class);
@@ -50,7 +50,7 @@ final class HostedShare {
     private final ShareLetters letters;
     private final ShareHostHeap heap;
     private boolean reading;
-    /** Of the latest records that were read. */
+    /** The average record size of the latest read. */
     private int bytesPerRecord = 1_000;
 
     HostedShare(ShareHost host, SharePlace place, String topic, SharePartition partition, ShareWrites writes) {
@@ -75,18 +75,21 @@ final class HostedShare {
         return services.clock().monotonicMs();
     }
 
-    /** Whether records wait for a consumer that has them, for their rest to end, or for their dead letters. */
+    /** Returns whether any records are acquired, in backoff, or waiting for a DLQ write. */
     boolean isBusy() {
         return letters.pending() || partition.nextTimeoutMs().isPresent();
     }
 
-    /** Where new records would be read; empty while others have to be settled first, or are being read. */
+    /**
+     * Returns the offset of the next new record, or empty if earlier records must be handled first or a read is in
+     * progress.
+     */
     OptionalLong end() {
         OptionalLong next = next();
         return next.isPresent() && next.getAsLong() == partition.endOffset() ? next : OptionalLong.empty();
     }
 
-    /** Where the next records for somebody are; empty while nobody can have any, or others are being read. */
+    /** Returns the next offset to deliver, or empty if no record can be acquired or a read is in progress. */
     OptionalLong next() {
         OptionalLong offset = reading ? OptionalLong.empty() : partition.nextOffset();
         boolean isNew = offset.isPresent() && offset.getAsLong() == partition.endOffset();
@@ -110,12 +113,12 @@ final class HostedShare {
                 config.deadLetters().wanted());
     }
 
-    /** A question for records from an offset on. */
+    /** Builds a read request that starts at the offset. */
     PartitionRead read(long offset, int maxBytes) {
         return new PartitionRead(place.topicId(), topic, place.partition(), offset, maxBytes, ANY_EPOCH, ANY_EPOCH);
     }
 
-    /** Gives a member what is free now; nothing when there is nothing. */
+    /** Acquires the currently available records for a member. The result is empty if there are none. */
     Future<Optional<SharedRecords>> take(String memberId, ShareWishes wishes, ShareConfig config) {
         OptionalLong next = next();
         if (next.isEmpty()) {
@@ -134,9 +137,9 @@ final class HostedShare {
                 .onComplete(done -> reading = false);
     }
 
-    /** Retention may have taken what was to be read: the next read begins behind it. */
+    /** Handles a failed read. If retention has deleted the records, the next read starts after them. */
     private Future<Optional<SharedRecords>> refused(Refusal refusal) {
-        if (refusal.reason() == Reason.RECORDS_UNREADABLE) { // Members ask again at once, and again.
+        if (refusal.reason() == Reason.RECORDS_UNREADABLE) { // Delay the error, because members retry immediately.
             return services.vertx()
                     .timer(UNREADABLE_MS, TimeUnit.MILLISECONDS)
                     .map(later -> Optional.of(SharedRecords.refused(place, refusal)));
@@ -152,7 +155,10 @@ final class HostedShare {
         });
     }
 
-    /** A log may end before the place of the group, when a replica became its leader that had less. */
+    /**
+     * Adjusts to the log end offset, which may be below the group's offsets after a replica with a shorter log became
+     * leader.
+     */
     private Future<Void> followEnd() {
         return services.offsets()
                 .find(
@@ -167,7 +173,7 @@ final class HostedShare {
                 });
     }
 
-    /** Finds out what retention has taken: the first offset that is there. */
+    /** Looks up the log start offset and drops the state of the records that retention has deleted. */
     Future<Outcome<Long>> followLog() {
         return services.offsets()
                 .find(
@@ -180,7 +186,7 @@ final class HostedShare {
                 }));
     }
 
-    /** Has the group work on records again that are settled, as far as they are there; says from where on they are. */
+    /** Makes completed records available again if they are still in the log. Returns the log start offset. */
     Future<Outcome<Long>> reopen(List<Long> offsets, int times) {
         return followLog().compose(start -> {
             if (!(start instanceof Outcome.Done<Long> first)) {
@@ -188,7 +194,7 @@ final class HostedShare {
             }
             offsets.stream()
                     .filter(offset -> offset >= first.value())
-                    .sorted(Comparator.reverseOrder()) // So that the start moves back once for each, and not over all.
+                    .sorted(Comparator.reverseOrder()) // Move the start offset back one record at a time.
                     .forEach(offset -> partition.reopen(offset, times));
             return writes.kept()
                     .map(refusal ->
@@ -243,7 +249,10 @@ final class HostedShare {
         }
     }
 
-    /** Where the batch with an offset ends; what is behind it is for others, and need not travel. */
+    /**
+     * Returns the end position of the batch that contains the offset. Later batches were not acquired and need not be
+     * sent.
+     */
     private int end(List<Placed> batches, long offset) {
         Placed first = batches.get(0);
         long records =
@@ -256,7 +265,7 @@ final class HostedShare {
                 .orElseThrow();
     }
 
-    /** Enough for as many records as are wanted, so that a long log costs no more than a short one. */
+    /** Sizes the read for the requested number of records, so that its cost does not depend on the backlog. */
     private int readBytes(ShareWishes wishes) {
         long likely = 2L * bytesPerRecord * wishes.maxRecords();
         return (int) Math.min(wishes.maxBytes(), Math.max(LEAST_READ_BYTES, likely));
@@ -279,14 +288,16 @@ final class HostedShare {
         return kept;
     }
 
-    /** Gives back all that a member has. */
+    /** Releases all records that a member has acquired. */
     void release(String memberId) {
         partition.release(memberId);
         writes.begin();
         letters.begin();
     }
 
-    /** Gives back records that never went out to the member they were for, unless others have them already. */
+    /**
+     * Releases records that were acquired for a member but never sent, unless another member has acquired them since.
+     */
     void giveBack(String memberId, List<AcquiredRun> acquired) {
         for (AcquiredRun run : acquired) {
             Acknowledgement release = new Acknowledgement(run.first(), run.last(), Verdict.RELEASE, 0, "");
@@ -296,7 +307,10 @@ final class HostedShare {
         letters.begin();
     }
 
-    /** Gives back what was not acknowledged in time; says in how many milliseconds to look again, if anybody has anything. */
+    /**
+     * Releases records whose acquisition lock has expired. Returns the milliseconds until the next timeout, if there is
+     * one.
+     */
     OptionalLong expire() {
         partition.expire(nowMs());
         writes.begin();
@@ -316,7 +330,7 @@ final class HostedShare {
         return partition.census();
     }
 
-    /** Completes when all that was settled up to now is kept. */
+    /** Completes when all state changes so far are persisted. */
     Future<Optional<Refusal>> kept() {
         return writes.kept();
     }

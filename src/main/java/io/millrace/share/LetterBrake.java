@@ -1,8 +1,8 @@
 package io.millrace.share;
 
 /**
- * Says how many records a share group may give up, minute by minute: when something is down that all of them need, they are no dead
- * letters. Owned by the host of the group.
+ * Limits the number of records that a share group sends to the DLQ per minute, so that an outage of a downstream
+ * dependency does not move all records to the DLQ. Owned by the group's {@link ShareHost}.
  */
 final class LetterBrake {
     static final long WINDOW_MS = 60_000;
@@ -12,7 +12,10 @@ final class LetterBrake {
     private long heldMs = NEVER;
     private long count;
 
-    /** Whether these records may be given up now. A run is not cut: the last one may go over the limit. */
+    /**
+     * Returns whether the records may be sent to the DLQ now. A range is never split, so the last one may exceed the
+     * limit.
+     */
     boolean admit(long records, int maxPerMinute, long nowMs) {
         if (nowMs - beganMs >= WINDOW_MS) {
             beganMs = nowMs;
@@ -26,7 +29,7 @@ final class LetterBrake {
         return true;
     }
 
-    /** Whether any had to wait from a time on. */
+    /** Returns whether any records were throttled since the given time. */
     boolean heldSince(long sinceMs) {
         return heldMs >= sinceMs;
     }

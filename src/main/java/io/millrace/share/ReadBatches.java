@@ -9,19 +9,19 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Which offsets a read has brought, from the headers of its batches; the records stay where they are. Stateless. */
+/** Extracts the offset ranges of a read from its batch headers, without copying the records. Stateless. */
 final class ReadBatches {
     private static final int WINDOW_BYTES = 4_096;
 
     private ReadBatches() {}
 
-    /** A batch, and where it ends in the slice. */
+    /** A batch and its end position in the slice. */
     record Placed(Batch batch, int endPosition) {}
 
     /**
-     * The batches of a slice, the first beginning at the offset that was asked for.
+     * Returns the batches of a slice. The first one starts at the requested offset.
      *
-     * @param aborted transactions whose records consumers of this group do not get
+     * @param aborted the transactions whose records are not delivered to this group
      */
     static List<Placed> of(RecordSlice records, long fromOffset, List<AbortedTransaction> aborted) throws IOException {
         List<Placed> batches = new ArrayList<>();

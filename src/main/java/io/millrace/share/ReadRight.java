@@ -12,18 +12,21 @@ import io.millrace.security.access.ResourceKind;
 import java.util.Optional;
 
 /**
- * Whether somebody may have records of a partition, asked each time before any become his: what is acquired and then kept from a consumer
- * would be a delivery less for its group. Thread-safe in every implementation.
+ * Authorizes reads of a partition. It is checked before every acquisition, because records that are acquired and then
+ * withheld would lose a delivery attempt. Implementations must be thread-safe.
  */
 @FunctionalInterface
 interface ReadRight {
-    /** Of visits, whose right the node has asked that they came to. */
+    /** For sessionless requests, which the receiving broker has already authorized. */
     ReadRight ASKED_BEFORE = place -> Optional.empty();
 
-    /** Why not; empty when he may. A topic that nobody knows is for others to complain about. */
+    /** Returns the authorization error, or empty if the read is allowed. Unknown topics are reported elsewhere. */
     Optional<Refusal> complaint(SharePlace place);
 
-    /** The right of a caller by the rules of the moment; of a topic that he may not even see he hears that there is none. */
+    /**
+     * Returns an authorizer that checks the caller against the current ACLs. Without DESCRIBE permission, the topic is
+     * reported as unknown.
+     */
     static ReadRight of(Caller caller, AccessControl control, ClusterView cluster) {
         return place -> cluster.image()
                 .topic(place.topicId())

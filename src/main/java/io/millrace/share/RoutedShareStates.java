@@ -20,8 +20,8 @@ import io.vertx.core.Vertx;
 import io.vertx.core.internal.ContextInternal;
 
 /**
- * Finds the node that coordinates the state of a partition in a share group, and asks it until it answers or the time is up. Its topic is
- * created with the first state. Thread-safe because it has no mutable state.
+ * Routes state requests to the share coordinator of each share-partition, and retries until they succeed or time out.
+ * Creates the state topic on first use. Thread-safe because it has no mutable state.
  */
 public final class RoutedShareStates implements ShareStateStore {
     private static final long CALL_TIMEOUT_MS = 7_000;
@@ -44,7 +44,7 @@ public final class RoutedShareStates implements ShareStateStore {
         this.wanted = wanted;
     }
 
-    /** Answers other nodes, and this one, from the shards that are here. */
+    /** Serves state requests from all brokers, including this one, from the local coordinator shards. */
     public static Future<Void> serve(PeerCalls peers, ClusterView cluster, CoordinatorDirectory<ShareEvent> shards) {
         return peers.serve(
                 ShareStateMessages.COMMAND,
@@ -94,7 +94,10 @@ public final class RoutedShareStates implements ShareStateStore {
         return peers.call(leader, ShareStateMessages.COMMAND, command, CALL_TIMEOUT_MS);
     }
 
-    /** Whether it is about the way to the coordinator, and not about the wish. */
+    /**
+     * Returns whether the error is retriable: a failure to reach the coordinator rather than a rejection of the
+     * request.
+     */
     private static boolean isPassing(Outcome<ShareState> outcome) {
         return outcome instanceof Outcome.Refused<ShareState> refused
                 && switch (refused.refusal().reason()) {

@@ -21,15 +21,18 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
-/** Begins and forgets the state of partitions for the coordinators of share groups, and tells them. Thread-safe: it has no state. */
+/**
+ * Initializes and deletes share-partition state on behalf of the group coordinator, and reports the results back to it.
+ * Thread-safe because it has no state.
+ */
 public final class ShareEffects implements Effects {
     private final Supplier<ShareStateStore> states;
     private final Effects others;
 
     /**
-     * Sends what is about share groups to their states, once those are there.
+     * Creates a handler that sends share group effects to the state store, which is resolved lazily.
      *
-     * @param others what the coordinators of groups want besides
+     * @param others handles all other effects of the group coordinator
      */
     public ShareEffects(Supplier<ShareStateStore> states, Effects others) {
         this.states = states;
@@ -55,7 +58,9 @@ public final class ShareEffects implements Effects {
         }
     }
 
-    /** If the limit of heap rejects some states, the others are deleted again: the group would never learn of them. */
+    /**
+     * If the heap limit rejects some states, the others are deleted again, because the group would never learn of them.
+     */
     private Future<Optional<Refusal>> initialize(InitializeShares initialize) {
         List<ShareKey> keys = keys(initialize.groupId(), initialize.topics());
         return each(keys, key -> new ShareCommand.Initialize(key, 0, ShareState.UNSET))

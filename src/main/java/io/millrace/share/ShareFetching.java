@@ -14,9 +14,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * One consumer that waits for records: looks at its partitions one after the other, and again whenever something was appended, given back
- * or loaded, until there is something or its time is up. Those that it may not read are refused at the end, so that it does not ask again
- * without a pause. Owned by the host of its group.
+ * A share fetch that waits for records. It tries its partitions in order, and again whenever records are appended or
+ * released or a partition is loaded, until it acquires records or times out. Errors for unauthorized partitions are
+ * added only at the end, so that the consumer does not retry in a tight loop. Owned by the group's {@link ShareHost}.
  */
 final class ShareFetching {
     private final ShareHost host;
@@ -29,9 +29,12 @@ final class ShareFetching {
     private boolean looking;
     private boolean lookAgain;
     private boolean timeIsUp;
-    /** Whether the consumer is gone, or has asked anew over another connection: nobody would get what is found. */
+    /**
+     * Whether the consumer has left or reopened its session on another connection, so that it would not receive the
+     * records.
+     */
     private boolean dismissed;
-    /** Whether there was as much as the consumer wants at least, when somebody looked. */
+    /** Whether the consumer's minimum bytes were available at the last check. */
     private boolean enough;
 
     private boolean watching;
@@ -73,13 +76,13 @@ final class ShareFetching {
         return memberId.equals(member);
     }
 
-    /** Nobody waits for the records any more. */
+    /** Cancels the fetch because its consumer is no longer waiting. */
     void dismiss() {
         dismissed = true;
         end();
     }
 
-    /** There is no time for another wait. */
+    /** Ends the wait and makes a final attempt. */
     void end() {
         timeIsUp = true;
         enough = true;
@@ -98,7 +101,10 @@ final class ShareFetching {
         }
     }
 
-    /** Takes from the partitions from {@code index} on; without a call inside a call while nothing has to be waited for. */
+    /**
+     * Acquires records from the partitions starting at {@code index}. Loops instead of recursing while reads complete
+     * synchronously.
+     */
     private void next(int index) {
         int at = index;
         while (at < places.size() && room().any() && !dismissed) {
@@ -161,7 +167,7 @@ final class ShareFetching {
             host.unpark(this);
             promise.complete(answer());
             if (any) {
-                host.wake(); // Others may have stood aside while this one was reading.
+                host.wake(); // Other fetches may have skipped partitions during this read.
             }
         } else if (lookAgain) {
             look();
@@ -170,7 +176,10 @@ final class ShareFetching {
         }
     }
 
-    /** What was found, and beside it what is refused: a right that was lost meanwhile takes nothing back. */
+    /**
+     * Returns the acquired records and the authorization errors. Records acquired before a permission was revoked are
+     * still returned.
+     */
     private List<SharedRecords> answer() {
         List<SharedRecords> answer = new ArrayList<>(found);
         Set<SharePlace> told = found.stream().map(SharedRecords::place).collect(Collectors.toSet());
@@ -185,7 +194,7 @@ final class ShareFetching {
         }
     }
 
-    /** Has itself woken once so much is there to be read; for the first byte only new records count. */
+    /** Retries the fetch once {@code minBytes} are readable. When waiting for a single byte, only new records count. */
     private void await(int minBytes, int maxBytes) {
         if (watching) {
             return;

@@ -19,8 +19,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * One share group on this node: its consumers' sessions, and the partitions that this node leads, each as of one term of leadership. Owned
- * by the verticle that made it.
+ * The state of one share group on this broker: its share sessions and the share-partitions that this broker leads, each
+ * tied to one leader epoch. Owned by the verticle that created it.
  */
 final class ShareHost {
     private static final long LINGER_MS = 30_000;
@@ -38,7 +38,7 @@ final class ShareHost {
     private long timer = -1;
     private long timerAtMs;
 
-    /** @param onQuiet told when nobody may need this host any more, without a session that ends */
+    /** @param onQuiet called when this group may have become idle for a reason other than a session closing */
     ShareHost(String groupId, ShareServices services, Consumer<ShareHost> onQuiet) {
         this.groupId = groupId;
         this.services = services;
@@ -60,7 +60,7 @@ final class ShareHost {
         return heap;
     }
 
-    /** Reports the size of the group to the node's account. */
+    /** Reports the group's size to the broker's heap accounting. */
     void account() {
         heap.measure(sessions.values(), partitions, letters);
     }
@@ -88,14 +88,14 @@ final class ShareHost {
         dismiss(memberId);
     }
 
-    /** Ends what a member has waited for up to now, so that it does not take records for somebody who is gone. */
+    /** Cancels a member's pending fetches, so that they do not acquire records for a consumer that is gone. */
     private void dismiss(String memberId) {
         List.copyOf(waiting).stream()
                 .filter(fetching -> fetching.isOf(memberId))
                 .forEach(ShareFetching::dismiss);
     }
 
-    /** Ends a session, if there is one, and gives back all that the member has; the deliveries stay counted. */
+    /** Closes the member's session, if any, and releases its records. Delivery counts are kept. */
     boolean close(String memberId) {
         boolean there = sessions.remove(memberId) != null;
         dismiss(memberId);
@@ -104,7 +104,7 @@ final class ShareHost {
         return there;
     }
 
-    /** Whether nobody needs this host: what it knows can be read again. */
+    /** Returns whether this object can be discarded because all its state can be reloaded. */
     boolean isIdle() {
         return !lingering
                 && sessions.isEmpty()
@@ -112,7 +112,7 @@ final class ShareHost {
                 && partitions.served().stream().noneMatch(HostedShare::isBusy);
     }
 
-    /** Somebody without a session was here and may come again: what is known of the partitions is kept for a while. */
+    /** Keeps the partition state loaded for a while, because a sessionless consumer may return. */
     void linger() {
         visited = true;
         if (!lingering) {
@@ -133,12 +133,12 @@ final class ShareHost {
         });
     }
 
-    /** A partition has nothing to do any more. */
+    /** Signals that a partition has no more pending work. */
     void quiet() {
         onQuiet.accept(this);
     }
 
-    /** Completes when all that was settled up to now is kept. */
+    /** Completes when all state changes so far are persisted. */
     Future<?> settled() {
         return Future.join(partitions.served().stream().map(HostedShare::kept).toList());
     }
@@ -153,7 +153,7 @@ final class ShareHost {
         return partitions.loaded(place);
     }
 
-    /** Takes records from everybody who has them; the deliveries stay counted. */
+    /** Releases the partition's acquired records from all members. Delivery counts are kept. */
     long releaseAll(SharePlace place) {
         long released = partitions.served().stream()
                 .filter(share -> share.place().equals(place))
@@ -179,7 +179,7 @@ final class ShareHost {
                 .toList();
     }
 
-    /** Does what a member says of its records, in each partition. */
+    /** Applies a member's acknowledgements to each partition. */
     Future<Map<SharePlace, Optional<Refusal>>> acknowledge(
             String memberId, ReadRight right, Map<SharePlace, List<Acknowledgement>> acknowledgements) {
         Map<SharePlace, Optional<Refusal>> answers = new LinkedHashMap<>();
@@ -207,12 +207,12 @@ final class ShareHost {
                             "This broker has just become the partition leader, so no records are acquired."))))
                     .onSuccess(refusal -> answers.put(place, refusal)));
         });
-        wake(); // What was released is for others.
+        wake(); // Released records are available to other members.
         arm();
         return Future.join(all).map(done -> answers);
     }
 
-    /** Whoever waits looks again. */
+    /** Retries all waiting fetches. */
     void wake() {
         List.copyOf(waiting).forEach(ShareFetching::look);
     }
@@ -225,14 +225,14 @@ final class ShareHost {
         waiting.remove(fetching);
     }
 
-    /** Looks for locks and rests that are over when the next one is. */
+    /** Schedules a check for the next acquisition lock or backoff that expires. */
     void arm() {
         if (timer < 0) {
             partitions.served().forEach(this::look);
         }
     }
 
-    /** Looks at a partition of which locks or rests have changed without a request. */
+    /** Rechecks a partition whose locks or backoffs have changed outside a request. */
     void look(HostedShare share) {
         lookIn(share.expire());
     }
@@ -252,14 +252,14 @@ final class ShareHost {
         });
     }
 
-    /** Frees an idle host. The timer of locks that were released early would keep it on the heap until they were due. */
+    /** Frees an idle group. Cancels the lock timer, which would otherwise keep it on the heap until it fires. */
     void retire() {
         services.vertx().cancelTimer(timer);
         timer = -1;
         heap.release();
     }
 
-    /** Nobody is served here any more. */
+    /** Stops serving the group and ends its pending requests. */
     void stop(Refusal why) {
         services.vertx().cancelTimer(timer);
         List.copyOf(waiting).forEach(ShareFetching::end);

@@ -18,13 +18,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Has the dead letters of one partition written, one run of records after the other, and only then lets the group give the records up.
- * Tries until it succeeds. Owned by the host of the group.
+ * Writes the DLQ records of one share-partition, one offset range at a time, and archives the source records only
+ * afterwards. Retries until it succeeds. Owned by the group's {@link ShareHost}.
  */
 final class ShareLetters {
     private static final int READ_BYTES = 1 << 20;
 
-    /** Old records may have to come from the object store. */
+    /** Old records may have to be fetched from remote storage. */
     private static final int READ_WAIT_MS = 1_000;
 
     private static final long FIRST_PAUSE_MS = 500;
@@ -45,18 +45,18 @@ final class ShareLetters {
         this.writes = writes;
     }
 
-    /** Whether letters are to be written still. */
+    /** Returns whether DLQ writes are pending. */
     boolean pending() {
         return !closed && partition.givenUp().isPresent();
     }
 
-    /** Another leader goes on. */
+    /** Stops writing. The next leader resumes the pending DLQ writes. */
     void close() {
         closed = true;
         host.letters().flowing(share.place());
     }
 
-    /** Begins with what is given up, unless that is under way. */
+    /** Starts the pending DLQ writes, unless one is in flight. */
     void begin() {
         while (!writing && !closed) {
             Optional<GivenUpRun> next = partition.givenUp();
@@ -66,7 +66,7 @@ final class ShareLetters {
             GivenUpRun run = next.get();
             ShareConfig config = host.config();
             if (!config.deadLetters().wanted()) {
-                partition.archive(run.first(), run.last()); // Nobody wants them any more.
+                partition.archive(run.first(), run.last()); // The DLQ has been disabled.
                 writes.begin();
             } else if (!host.letters().mayGiveUp(run.last() - run.first() + 1, config)) {
                 partition.spare(
@@ -81,7 +81,9 @@ final class ShareLetters {
         }
     }
 
-    /** Not before it is kept that the records are given up: else two leaders could disagree about them. */
+    /**
+     * Writes to the DLQ only after the records' state is persisted. Otherwise two leaders could disagree about them.
+     */
     private void write(GivenUpRun run, ShareConfig config) {
         writes.kept()
                 .compose(lost -> lost.isPresent()
@@ -101,7 +103,7 @@ final class ShareLetters {
         return host.services().fetches().fetch(command).map(outcomes -> outcomes.get(0));
     }
 
-    /** The last offset whose letter is written. */
+    /** Writes the DLQ records and returns the last source offset that they cover. */
     private Future<Outcome<Long>> letters(GivenUpRun run, ShareConfig config, Outcome<FetchedPartition> found) {
         if (found instanceof Outcome.Refused<FetchedPartition> refused) {
             return Future.succeededFuture(new Outcome.Refused<>(refused.refusal()));

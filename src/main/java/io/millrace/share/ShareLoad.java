@@ -17,8 +17,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Takes over a partition in a share group: reads what the leaders before have kept, and finds where a new group begins. Nobody before this
- * one can write from then on. Confined to one load.
+ * Loads a share-partition on its new leader: reads the persisted state and, for a new group, determines the start
+ * offset. Loading fences the writes of earlier leaders. Used for a single load.
  */
 final class ShareLoad {
     private final ShareHost host;
@@ -58,7 +58,10 @@ final class ShareLoad {
         });
     }
 
-    /** Where a new group begins is kept before anybody gets a record: the next leader must not find another place. */
+    /**
+     * Persists a new group's start offset before any record is delivered, so that the next leader cannot choose a
+     * different one.
+     */
     private Future<Outcome<HostedShare>> begin(ShareState state, ShareLimits limits) {
         return start(query()).compose(found -> {
             if (found instanceof Outcome.Refused<Long> refused) {
@@ -82,7 +85,7 @@ final class ShareLoad {
         return config.beginsEarliest() ? new OffsetQuery.Earliest() : back.orElse(new OffsetQuery.Latest(isolation));
     }
 
-    /** A time after the last record is the end. */
+    /** A timestamp after the last record resolves to the high watermark. */
     private Future<Outcome<Long>> start(OffsetQuery query) {
         PartitionRef ref = new PartitionRef(key.topicId(), topic, key.partition(), -1);
         return services.offsets().find(ref, query).compose(found -> {

@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Where share groups are, and how administrators move them. Thread-safe because it has no mutable state. */
+/** Describes, alters and deletes share group offsets. Thread-safe because it has no mutable state. */
 public final class ShareOffsets {
     private final GroupService groups;
     private final ClusterView cluster;
@@ -36,20 +36,21 @@ public final class ShareOffsets {
         this.logs = logs;
     }
 
-    /** Where the state of share groups is kept. */
+    /** Returns the store that persists share group state. */
     public ShareStateStore states() {
         return states;
     }
 
     /**
-     * Where a group is in a partition.
+     * A share group's progress in a partition.
      *
-     * @param startOffset first record that is not settled; {@link ShareState#UNSET} when the group has not begun there
-     * @param lag records that are not settled; -1 when that is not known
+     * @param startOffset the share-partition start offset; {@link ShareState#UNSET} if the group has not started
+     *     consuming the partition
+     * @param lag the number of records whose delivery is not complete; -1 if unknown
      */
     public record Position(TopicPartition partition, TopicId topicId, long startOffset, int leaderEpoch, long lag) {}
 
-    /** Every partition of which the group keeps a state. */
+    /** Returns the group's progress in every partition for which it has state. */
     public Future<Outcome<List<Position>>> all(String groupId) {
         return groups.submit(groupId, new ShareGroupDescribe(groupId)).compose(outcome -> {
             if (outcome instanceof Outcome.Refused<ShareGroupDescribe.Reply> refused) {
@@ -68,7 +69,10 @@ public final class ShareOffsets {
         });
     }
 
-    /** Where a group is in these partitions, in the same order; one that it does not know has not begun. */
+    /**
+     * Returns the group's progress in the given partitions, in the same order. A partition without state has an unset
+     * start offset.
+     */
     public Future<List<Position>> of(String groupId, List<TopicPartition> partitions) {
         List<Future<Position>> found =
                 partitions.stream().map(partition -> read(groupId, partition)).toList();
@@ -80,7 +84,7 @@ public final class ShareOffsets {
                         .toList());
     }
 
-    /** The lag holds the settled records behind the start until it is known where the log ends. */
+    /** Computes the lag. On input, the lag field holds the number of completed records after the start offset. */
     private static Position withLag(Position position, Optional<Long> end) {
         long settled = position.lag();
         long lag = end.isEmpty() || settled < 0 || position.startOffset() == ShareState.UNSET
@@ -109,9 +113,9 @@ public final class ShareOffsets {
     }
 
     /**
-     * Moves a group that has no members; whoever reads for it still from where it was cannot settle anything any more.
+     * Resets the offsets of an empty group. Acknowledgements against the previous state are fenced.
      *
-     * @return what became of each partition, in the same order; refused as a whole while somebody is in the group
+     * @return the result for each partition, in the same order; the whole request is rejected if the group has members
      */
     public Future<Outcome<Map<TopicPartition, Optional<Refusal>>>> alter(
             String groupId, Map<TopicPartition, Long> offsets) {
@@ -172,7 +176,7 @@ public final class ShareOffsets {
         return outcome instanceof Outcome.Refused<?> refused ? Optional.of(refused.refusal()) : Optional.empty();
     }
 
-    /** Forgets where a group without members is in topics. */
+    /** Deletes an empty group's offsets for the given topics. */
     public Future<Outcome<Map<String, Optional<Refusal>>>> delete(String groupId, List<String> topics) {
         return groups.submit(groupId, new ShareGroupDescribe(groupId))
                 .compose(there -> there instanceof Outcome.Refused<ShareGroupDescribe.Reply> refused

@@ -16,7 +16,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The partitions of one share group that this node leads, each as of one term of leadership. Owned by the host of the group. */
+/**
+ * The share-partitions of one group that this broker leads, each tied to one leader epoch. Owned by the group's {@link
+ * ShareHost}.
+ */
 final class SharePartitions {
     private static final Logger log = LoggerFactory.getLogger(SharePartitions.class);
     private static final long RETRY_LOAD_MS = 500;
@@ -51,7 +54,7 @@ final class SharePartitions {
         return slots.containsKey(place);
     }
 
-    /** Those of which the state is known. */
+    /** Returns the partitions whose state is loaded. */
     List<HostedShare> served() {
         List<HostedShare> served = new ArrayList<>(slots.size());
         for (Slot slot : slots.values()) {
@@ -63,8 +66,8 @@ final class SharePartitions {
     }
 
     /**
-     * The partition, if this node leads it and knows its state; nothing while that is being read, after which everybody who waits looks
-     * again.
+     * Returns the partition if this broker leads it and has loaded its state. The result is empty during the load,
+     * after which waiting fetches are retried.
      */
     Outcome<Optional<HostedShare>> find(SharePlace place) {
         Optional<TopicRegistration> topic = services.cluster().image().topic(place.topicId());
@@ -100,7 +103,7 @@ final class SharePartitions {
         return Outcome.done(Optional.ofNullable(slot.share));
     }
 
-    /** As {@link #find}, but waits until the state is read; refused when that takes too long. */
+    /** Like {@link #find}, but waits for the load. Returns an error on timeout. */
     Future<Outcome<HostedShare>> loaded(SharePlace place) {
         return loaded(place, services.clock().monotonicMs() + LOAD_PATIENCE_MS);
     }
@@ -168,7 +171,7 @@ final class SharePartitions {
         return slot;
     }
 
-    /** Until then the partition has nothing for anybody. */
+    /** Schedules another load. Until then the partition delivers no records. */
     private void retryLater(SharePlace place, Slot slot) {
         services.vertx().setTimer(RETRY_LOAD_MS, due -> {
             slots.remove(place, slot);

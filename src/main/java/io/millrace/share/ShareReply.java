@@ -6,9 +6,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What came of a request of a share consumer. Immutable.
+ * The result of a share consumer's request. Immutable.
  *
- * @param lockMs how long what it got belongs to it
- * @param acknowledged what became of its acknowledgements, by partition; no refusal means that they are kept
+ * @param lockMs the acquisition lock duration
+ * @param acknowledged the acknowledgement error of each partition; empty if its acknowledgements were persisted
  */
 public record ShareReply(int lockMs, Map<SharePlace, Optional<Refusal>> acknowledged, List<SharedRecords> records) {}

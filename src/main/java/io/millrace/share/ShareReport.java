@@ -4,9 +4,9 @@ import io.millrace.coordinator.share.ShareCensus;
 import java.util.Map;
 
 /**
- * A partition of a share group at its leader. Immutable.
+ * The status of a share-partition on its leader. Immutable.
  *
- * @param lockLeftMs how long the oldest lock still holds; 0 when there is none
- * @param clients names of those who have records, by member
+ * @param lockLeftMs the remaining time of the oldest acquisition lock; 0 if there is none
+ * @param clients the client names of the members that hold records, by member ID
  */
 public record ShareReport(SharePlace place, ShareCensus census, long lockLeftMs, Map<String, String> clients) {}

@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a share consumer says in each of its requests to the leader of partitions. Immutable.
+ * The fields common to ShareFetch and ShareAcknowledge requests. Immutable.
  *
- * @param caller whose rights count
- * @param client its name for people, with its host
- * @param connection what it came over; the end of that is the end of the session
- * @param sessionEpoch 0 begins a session, -1 ends it, else one more than in the request before
- * @param added partitions that it wants to fetch from now on
- * @param forgotten partitions that it does not want any more
+ * @param caller the caller whose permissions apply
+ * @param client a human-readable client name that includes the host
+ * @param connection the connection that the request arrived on; closing it closes the session
+ * @param sessionEpoch 0 opens a session, -1 closes it; otherwise the previous epoch plus one
+ * @param added the partitions to add to the session
+ * @param forgotten the partitions to remove from the session
  */
 public record ShareRequest(
         String groupId,
@@ -25,10 +25,10 @@ public record ShareRequest(
         List<SharePlace> added,
         List<SharePlace> forgotten,
         Map<SharePlace, List<Acknowledgement>> acknowledgements) {
-    /** Begins a session. */
+    /** The epoch that opens a session. */
     public static final int INITIAL = 0;
 
-    /** Ends a session. */
+    /** The epoch that closes a session. */
     public static final int FINAL = -1;
 
     public ShareRequest {

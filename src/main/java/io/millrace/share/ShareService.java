@@ -12,13 +12,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Entrance for share consumers to the partitions that this node leads. Thread-safe: each group has one verticle, which does all. */
+/**
+ * The entry point for share consumer requests to the partitions that this broker leads. Thread-safe: all work for a
+ * group runs on one verticle.
+ */
 public final class ShareService implements ShareVisits {
     private final Vertx vertx;
     private final ShareSettings settings;
     private final List<Owner> owners;
 
-    /** A verticle and where it lives. */
+    /** A verticle and its context. */
     private record Owner(ShareVerticle verticle, Context context) {}
 
     private ShareService(Vertx vertx, ShareSettings settings, List<Owner> owners) {
@@ -28,9 +31,9 @@ public final class ShareService implements ShareVisits {
     }
 
     /**
-     * Deploys the owners of groups.
+     * Deploys the verticles that own the groups.
      *
-     * @param maxSessions of all consumers on this node
+     * @param maxSessions the maximum number of share sessions on this broker
      */
     public static Future<ShareService> start(ShareServices services, int instances, int maxSessions) {
         AtomicInteger sessions = new AtomicInteger();
@@ -48,7 +51,7 @@ public final class ShareService implements ShareVisits {
         return started.map(done -> new ShareService(services.vertx(), services.settings(), owners));
     }
 
-    /** What holds for a group now. */
+    /** Returns the group's effective config. */
     public ShareConfig configOf(String groupId) {
         return settings.of(groupId);
     }
@@ -57,12 +60,14 @@ public final class ShareService implements ShareVisits {
         return owners.get(ShardHash.partitionOf(groupId, owners.size()));
     }
 
-    /** Takes what a consumer says of its records, and gives it new ones; whoever takes the reply closes the records. */
+    /**
+     * Applies the consumer's acknowledgements and acquires new records. The caller must close the records in the reply.
+     */
     public Future<Outcome<ShareReply>> fetch(ShareRequest request, ShareWishes wishes) {
         return submit(request, wishes, true);
     }
 
-    /** Takes what a consumer says of its records. */
+    /** Applies the consumer's acknowledgements. */
     public Future<Outcome<ShareReply>> acknowledge(ShareRequest request) {
         return submit(request, ShareWishes.NOTHING, false);
     }
@@ -117,7 +122,7 @@ public final class ShareService implements ShareVisits {
         return reply.future();
     }
 
-    /** The connection is closed over which a session was begun: its records are for others. */
+    /** Called when the connection that opened a session closes. Releases the session's records. */
     public void left(ShareRequest beginning) {
         Owner owner = ownerOf(beginning.groupId());
         owner.context().runOnContext(ignored -> owner.verticle().left(beginning));

@@ -10,7 +10,7 @@ import io.millrace.service.data.OffsetService;
 import io.millrace.service.group.RaisedAlerts;
 import io.vertx.core.Vertx;
 
-/** What the hosts of share groups work with. Immutable. */
+/** The dependencies of each {@link ShareHost}. Immutable. */
 public record ShareServices(
         Vertx vertx,
         Clock clock,

@@ -6,7 +6,10 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** What one share consumer wants of this node, so that it need not say it each time. Owned by the host of its group. */
+/**
+ * A share session: the partitions that a consumer fetches from this broker, so that requests can be incremental. Owned
+ * by the group's {@link ShareHost}.
+ */
 final class ShareSession {
     private final Set<SharePlace> places = new LinkedHashSet<>();
     private final String connection;
@@ -16,18 +19,18 @@ final class ShareSession {
         this.connection = connection;
     }
 
-    /** What its last beginning came over. */
+    /** Returns the connection on which the session was last opened. */
     String connection() {
         return connection;
     }
 
-    /** Takes the changes that a request brings. */
+    /** Applies the partitions that a request adds and removes. */
     void update(ShareRequest request) {
         places.addAll(request.added());
         request.forgotten().forEach(places::remove);
     }
 
-    /** Whether a request is the next one; it counts from then on. */
+    /** Returns whether the epoch is the expected one, and advances the session epoch if so. */
     boolean claim(int epoch) {
         if (epoch != nextEpoch) {
             return false;
@@ -36,7 +39,7 @@ final class ShareSession {
         return true;
     }
 
-    /** Its partitions, each time beginning with another one, so that none has to wait behind a busy one. */
+    /** Returns the partitions, rotated on each request so that a busy partition cannot starve the others. */
     List<SharePlace> inTurn() {
         List<SharePlace> order = new ArrayList<>(places);
         if (!order.isEmpty()) {

@@ -9,16 +9,14 @@ import io.millrace.config.ShareConfig;
 import io.millrace.coordinator.group.shared.ShareTimings;
 import io.vertx.core.Future;
 
-/**
- * Settings of share groups by the latest image. Thread-safe.
- */
+/** The effective share group configs according to the latest metadata image. Thread-safe. */
 public final class ShareSettings implements ShareTimings, ImageListener {
     private final EffectiveGroupConfigs<ShareConfig> settings;
 
     /**
-     * Knows no group yet.
+     * Creates an instance without any group overrides.
      *
-     * @param startup what this node was started with
+     * @param startup the broker's static config
      */
     public ShareSettings(BrokerConfig startup) {
         this.settings = new EffectiveGroupConfigs<>(startup, GroupOverrides::share);
@@ -29,7 +27,7 @@ public final class ShareSettings implements ShareTimings, ImageListener {
         return settings.onImage(previous, current);
     }
 
-    /** What holds for a group now. */
+    /** Returns the group's effective config. */
     public ShareConfig of(String groupId) {
         return settings.of(groupId);
     }

@@ -15,16 +15,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What nodes say to each other about the state of share groups. Stateless.
+ * The wire format of inter-broker share state requests. Stateless.
  *
  * <pre>
- *   question: kind 1, group, topic id 16, partition 4, then by kind
+ *   request:  type 1, group, topic id 16, partition 4, then by type
  *             0 initialize  state epoch 4, start offset 8
  *             1 read        leader epoch 4
- *             2 write       state epoch 4, leader epoch 4, start offset 8, settled 8, runs
+ *             2 write       state epoch 4, leader epoch 4, start offset 8, completed count 8, ranges
  *             3 delete
- *   answer:   state epoch 4, leader epoch 4, start offset 8, settled 8, runs
- *   runs:     count 4, for each: first 8, last 8, state 1, deliveries 2
+ *   response: state epoch 4, leader epoch 4, start offset 8, completed count 8, ranges
+ *   ranges:   count 4, for each: first offset 8, last offset 8, state 1, delivery count 2
  * </pre>
  */
 final class ShareStateMessages {
@@ -48,7 +48,7 @@ final class ShareStateMessages {
         }
     }
 
-    /** The list grows as elements are really there, so that a damaged count costs no memory. */
+    /** The list is not presized, so that a corrupt count cannot exhaust memory. */
     private static List<StoredRun> readRuns(DataInput in) throws IOException {
         int count = in.readInt();
         List<StoredRun> runs = new ArrayList<>();

@@ -5,12 +5,13 @@ import io.millrace.coordinator.share.ShareCommand;
 import io.millrace.coordinator.share.ShareState;
 import io.vertx.core.Future;
 
-/** Keeps the state of share groups, wherever it is. Thread-safe in every implementation. */
+/** Persists share group state, on whichever broker coordinates it. Implementations must be thread-safe. */
 public interface ShareStateStore {
     /**
-     * Has a command carried out. One that does not reach the coordinator is sent again for a while: all of them may be done twice.
+     * Executes a command. A command that does not reach the coordinator is retried for a while, so any command may be
+     * applied twice.
      *
-     * @return never fails; on the caller's context
+     * @return a future that never fails and completes on the caller's context
      */
     Future<Outcome<ShareState>> send(ShareCommand command);
 }

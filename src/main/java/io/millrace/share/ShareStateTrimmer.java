@@ -17,8 +17,8 @@ import io.vertx.core.Vertx;
 import java.util.OptionalLong;
 
 /**
- * Keeps {@code __share_group_state} short: where this node leads a long partition, all states are written anew and what was before is
- * deleted. Confined to the context that started it.
+ * Bounds the size of {@code __share_group_state}. When a partition that this broker leads grows too long, it rewrites
+ * all states and deletes the earlier records. Confined to the context that started it.
  */
 public final class ShareStateTrimmer {
     private static final long INTERVAL_MS = 60_000;
@@ -32,9 +32,9 @@ public final class ShareStateTrimmer {
     private long round;
 
     /**
-     * Does nothing until it is started.
+     * Creates a trimmer that is idle until it is started.
      *
-     * @param maxRecords how long a partition may become
+     * @param maxRecords the number of records above which a partition is trimmed
      */
     public ShareStateTrimmer(CoordinatorDirectory<ShareEvent> shards, OffsetService offsets, long maxRecords) {
         this.shards = shards;
@@ -42,12 +42,12 @@ public final class ShareStateTrimmer {
         this.maxRecords = maxRecords;
     }
 
-    /** Looks once a minute from now on, until the node stops. */
+    /** Checks once a minute until the broker stops. */
     public void start(Vertx vertx) {
         vertx.setPeriodic(INTERVAL_MS, due -> trim());
     }
 
-    /** Looks at every partition that is here; never fails. */
+    /** Checks every local partition. The future never fails. */
     Future<Void> trim() {
         round++;
         Future<Void> done = Future.succeededFuture();
@@ -73,7 +73,7 @@ public final class ShareStateTrimmer {
         });
     }
 
-    /** Nothing where another node leads. */
+    /** The result is empty if another broker leads the partition. */
     private Future<OptionalLong> find(PartitionRef partition, OffsetQuery query) {
         return offsets.find(partition, query)
                 .map(outcome -> outcome instanceof Outcome.Done<TimestampOffset> done

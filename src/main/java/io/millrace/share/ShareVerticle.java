@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Owns some of the share groups on this node. Its context is the only place where their state changes; {@link #sessions}, which all of them
- * count together, is atomic.
+ * Owns a subset of the share groups on this broker. Their state changes only on this verticle's context. The {@link
+ * #sessions} counter is shared by all instances and is atomic.
  */
 final class ShareVerticle extends VerticleBase {
     private final ShareServices services;
@@ -44,12 +44,12 @@ final class ShareVerticle extends VerticleBase {
         return Future.succeededFuture();
     }
 
-    /** The context, once this verticle has started. */
+    /** Completes with the context once this verticle has started. */
     Future<Context> ownContext() {
         return started.future();
     }
 
-    /** What becomes of a request; on the own context. */
+    /** Handles a request. Must be called on this verticle's context. */
     Future<Outcome<ShareReply>> handle(ShareRequest request, ShareWishes wishes, boolean mayOpen) {
         ShareHost host = host(request.groupId());
         Optional<Refusal> refusal = admit(host, request, mayOpen);
@@ -76,7 +76,7 @@ final class ShareVerticle extends VerticleBase {
         }));
     }
 
-    /** Does what somebody without a session says, and gives it records of the places that it names. */
+    /** Applies the acknowledgements of a sessionless request and acquires records from the partitions that it lists. */
     Future<ShareReply> visit(ShareVisit visit, ShareWishes wishes) {
         ShareHost host = host(visit.groupId());
         host.letters().remember(visit.memberId(), visit.client());
@@ -100,7 +100,7 @@ final class ShareVerticle extends VerticleBase {
         return host == null ? List.of() : host.report();
     }
 
-    /** Has a group work on records again that are settled; says from where on that is possible. */
+    /** Makes completed records available to the group again. Returns the log start offset. */
     Future<Outcome<Long>> reopen(String groupId, SharePlace place, List<Long> offsets, int times) {
         ShareHost host = host(groupId);
         host.linger();
@@ -119,7 +119,9 @@ final class ShareVerticle extends VerticleBase {
         return hosts.computeIfAbsent(groupId, id -> new ShareHost(id, services, this::forgetIfIdle));
     }
 
-    /** A client that is refused for want of room would ask again at once, so it waits as if there were nothing for it. */
+    /**
+     * Delays a session limit error by the fetch's maximum wait, because the client would otherwise retry immediately.
+     */
     private Future<Outcome<ShareReply>> refuse(Refusal refusal, ShareWishes wishes) {
         Outcome<ShareReply> answer = new Outcome.Refused<>(refusal);
         if (refusal.reason() != Reason.SHARE_SESSION_LIMIT_REACHED || wishes.maxWaitMs() <= 0) {
@@ -189,7 +191,7 @@ final class ShareVerticle extends VerticleBase {
         return Optional.of(new Refusal(reason, message));
     }
 
-    /** Ends the session that a request began, unless the member has begun another one over another connection. */
+    /** Closes the session that the request opened, unless the member has opened a new one on another connection. */
     void left(ShareRequest beginning) {
         ShareHost host = hosts.get(beginning.groupId());
         boolean stillItsOwn = host != null
@@ -201,7 +203,7 @@ final class ShareVerticle extends VerticleBase {
         }
     }
 
-    /** Ends the session of a member that is gone. */
+    /** Closes the session of a member that has left. */
     void close(String groupId, String memberId) {
         ShareHost host = hosts.get(groupId);
         if (host != null) {
@@ -212,7 +214,9 @@ final class ShareVerticle extends VerticleBase {
         }
     }
 
-    /** Not before all is kept that it knows: the next host of the group reads it. */
+    /**
+     * Discards an idle group only after its state is persisted, because the next {@link ShareHost} reloads that state.
+     */
     private void forgetIfIdle(ShareHost host) {
         host.settled().onComplete(done -> {
             if (host.isIdle()) {

@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a consumer without a session says of its records, and where it would have more: it may come from any node, and go on over another.
- * Immutable.
+ * A sessionless request with acknowledgements and the partitions to fetch from. The consumer may send successive
+ * requests through different brokers. Immutable.
  *
- * @param client its name for people
+ * @param client a human-readable client name
  */
 public record ShareVisit(
         String groupId,

@@ -4,29 +4,31 @@ import io.millrace.common.Outcome;
 import io.vertx.core.Future;
 import java.util.List;
 
-/** What consumers without a session can do at the leader of their partitions. Thread-safe in every implementation. */
+/** The operations that sessionless consumers can perform on a partition leader. Implementations must be thread-safe. */
 public interface ShareVisits {
-    /** Takes what a consumer says of its records, and gives it new ones; whoever takes the reply closes the records. */
+    /**
+     * Applies the consumer's acknowledgements and acquires new records. The caller must close the records in the reply.
+     */
     Future<ShareReply> visit(ShareVisit visit, ShareWishes wishes);
 
     /**
-     * Has a group work on records again that it has given up or accepted, in their place: no other group sees that.
+     * Redrives archived or acknowledged records in place, so that only this group receives them again.
      *
-     * @param times how often they came back, this time included
-     * @return first offset that is still there; records before it are gone and cannot come back so
+     * @param times the number of redrives, including this one
+     * @return the log start offset; earlier records are deleted and cannot be redriven in place
      */
     Future<Outcome<Long>> reopen(String groupId, SharePlace place, List<Long> offsets, int times);
 
     /**
-     * Has others work at once on what consumers have of a partition, and on what rests.
+     * Makes a partition's acquired records and those in backoff available immediately.
      *
-     * @return how many records that were; 0 where another node leads the partition
+     * @return the number of released records; 0 if another broker leads the partition
      */
     Future<Long> releaseAll(String groupId, SharePlace place);
 
-    /** The partitions of a group that are at work on this node. */
+    /** Returns the status of the group's active partitions on this broker. */
     Future<List<ShareReport>> report(String groupId);
 
-    /** A consumer is gone: what it has here is for others. */
+    /** Releases the records that a departed consumer holds on this broker. */
     void leave(String groupId, String memberId);
 }

@@ -1,14 +1,14 @@
 package io.millrace.share;
 
 /**
- * How much a share consumer would have, and how long it waits. Immutable.
+ * The size limits and maximum wait of a share fetch. Immutable.
  *
- * @param minBytes it waits for so many, unless its time is up
- * @param exact whether {@code maxRecords} cuts batches (KIP-1206)
- * @param batchSize records after which a range of its own begins
+ * @param minBytes the number of bytes to wait for, up to {@code maxWaitMs}
+ * @param exact whether {@code maxRecords} is a strict limit that may split batches (KIP-1206)
+ * @param batchSize the number of records after which a new acquired range starts
  */
 public record ShareWishes(int maxWaitMs, int minBytes, int maxBytes, int maxRecords, int batchSize, boolean exact) {
-    /** Of somebody who only acknowledges. */
+    /** For requests that only acknowledge. */
     public static final ShareWishes NOTHING = new ShareWishes(0, 0, 0, 0, 1, false);
 
     boolean any() {

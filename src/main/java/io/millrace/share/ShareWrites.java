@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Has kept what a partition has settled: one write at a time, and what is settled meanwhile goes into the next one together. Owned by the
- * host of its group.
+ * Persists the state changes of a share-partition. One write is in flight at a time, and changes made meanwhile are
+ * batched into the next. Owned by the group's {@link ShareHost}.
  */
 final class ShareWrites {
     private final ShareKey key;
@@ -27,7 +27,7 @@ final class ShareWrites {
     private List<Promise<Optional<Refusal>>> waiting = new ArrayList<>();
     private boolean writing;
 
-    /** @param onLost told when something could not be kept: the partition knows more than is stored then */
+    /** @param onLost called when a write fails, which leaves the in-memory state ahead of the persisted state */
     ShareWrites(
             ShareKey key,
             SharePartition partition,
@@ -43,7 +43,7 @@ final class ShareWrites {
         this.onLost = onLost;
     }
 
-    /** Completes when all that was settled up to now is kept, or with the reason why it is not. */
+    /** Completes when all state changes so far are persisted, or with the error that prevented it. */
     Future<Optional<Refusal>> kept() {
         if (!writing && !partition.hasChanges()) {
             return Future.succeededFuture(Optional.empty());
@@ -54,7 +54,7 @@ final class ShareWrites {
         return promise.future();
     }
 
-    /** Begins to keep what is new, if nothing is under way. */
+    /** Starts a write of the pending changes, unless one is in flight. */
     void begin() {
         if (writing || (waiting.isEmpty() && !partition.hasChanges())) {
             return;
@@ -83,7 +83,7 @@ final class ShareWrites {
         begin();
     }
 
-    /** Nobody waits any more. */
+    /** Completes all queued waiters with the given error. */
     void abandon(Refusal why) {
         waiting.forEach(promise -> promise.complete(Optional.of(why)));
         waiting.clear();

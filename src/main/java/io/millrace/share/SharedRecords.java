@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a share consumer gets of one partition; whoever takes it closes {@code records}.
+ * The result of a share fetch for one partition. The receiver must close {@code records}.
  *
- * @param refusal why it gets nothing, where that is no matter of waiting
- * @param records batches, which may hold more than was acquired
+ * @param refusal the partition's error, if it has one that waiting would not resolve
+ * @param records whole batches, which may include records that were not acquired
  */
 public record SharedRecords(
         SharePlace place, Optional<Refusal> refusal, RecordSlice records, List<AcquiredRun> acquired) {

@@ -1,6 +1,7 @@
 /**
- * Share groups beside their data: who of a group's members has which record of the partitions that this node leads, and the way from
- * there to where that is kept. May use {@code service}, {@code coordinator.runtime}, {@code peer} and what they use.
+ * The partition leader's side of share groups (KIP-932). Tracks which member has acquired which records of the
+ * partitions that this broker leads, and persists that state through the share coordinator. May use {@code service},
+ * {@code coordinator.runtime}, {@code peer} and what they use.
  */
 @NullMarked
 package io.millrace.share;

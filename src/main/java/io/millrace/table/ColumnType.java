@@ -3,39 +3,39 @@ package io.millrace.table;
 import java.util.List;
 
 /**
- * The type of a column, one of those that Iceberg has in version 2 of its format. Its {@code time} is left out: Spark refuses every table that
- * has such a column. Immutable.
+ * A column type from version 2 of the Iceberg format. The {@code time} type is omitted because Spark rejects any table
+ * that uses it. Immutable.
  */
 public sealed interface ColumnType {
-    /** Most digits of a decimal. */
+    /** The maximum precision of a decimal. */
     int MAX_PRECISION = 38;
 
-    /** Types without parts; the names are Iceberg's in capital letters. */
+    /** The primitive types, with Iceberg's names in upper case. */
     enum Plain implements ColumnType {
         BOOLEAN,
         INT,
         LONG,
         FLOAT,
         DOUBLE,
-        /** Days since 1970. */
+        /** Days since the epoch. */
         DATE,
-        /** Microseconds since 1970, of no time zone. */
+        /** Microseconds since the epoch, without a time zone. */
         TIMESTAMP,
-        /** Microseconds since 1970 in UTC. */
+        /** Microseconds since the epoch, in UTC. */
         TIMESTAMPTZ,
         STRING,
         BINARY
     }
 
     /**
-     * A number with a fixed count of digits behind the point.
+     * A fixed-point decimal.
      *
-     * @param precision all digits, 1 to {@value #MAX_PRECISION}
-     * @param scale those behind the point, at most all of them
+     * @param precision the total number of digits, 1 to {@value #MAX_PRECISION}
+     * @param scale the number of digits after the decimal point, at most {@code precision}
      */
     record Decimal(int precision, int scale) implements ColumnType {}
 
-    /** Columns within a column. There is at least one: Parquet has no empty groups. */
+    /** A struct of nested columns. It has at least one, because Parquet does not allow empty groups. */
     record Struct(List<Column> columns) implements ColumnType {
         public Struct {
             columns = List.copyOf(columns);
@@ -50,7 +50,7 @@ public sealed interface ColumnType {
     record ListOf(Column element) implements ColumnType {}
 
     /**
-     * Values by their keys.
+     * A map from keys to values.
      *
      * @param key named {@code key}, required
      * @param value named {@code value}

@@ -16,8 +16,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Columns as JSON: as Iceberg's metadata has them ({@link #schema}), and whole, with their sources and the last id, for the state of a
- * table ({@link #write}, {@link #read}). Stateless.
+ * Serializes columns as JSON, either as an Iceberg schema ({@link #schema}) or in full, with their sources and the last
+ * column ID, for the table state ({@link #write}, {@link #read}). Stateless.
  */
 public final class ColumnsJson {
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
@@ -25,7 +25,7 @@ public final class ColumnsJson {
 
     private ColumnsJson() {}
 
-    /** The struct of Iceberg's table metadata, without its {@code schema-id}. */
+    /** Returns the schema struct for Iceberg table metadata, without its {@code schema-id}. */
     public static ObjectNode schema(TableColumns columns) {
         return struct(columns.columns(), false);
     }
@@ -34,7 +34,7 @@ public final class ColumnsJson {
         return struct(columns.columns(), true).put("last-column-id", columns.lastColumnId());
     }
 
-    /** What {@link #write} gave. It throws an IllegalArgumentException for anything else. */
+    /** Parses the output of {@link #write}. Throws {@link IllegalArgumentException} for any other input. */
     public static TableColumns read(JsonNode json) {
         return new TableColumns(columns(json), json.path("last-column-id").intValue());
     }

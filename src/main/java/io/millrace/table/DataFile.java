@@ -7,11 +7,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A finished data file, as a manifest describes it. Immutable.
+ * A finished data file, as described in a manifest. Immutable.
  *
- * @param name as {@link NewFiles} gave it
- * @param metrics by the ids of columns; ids that are missing have none
- * @param splitOffsets where its row groups begin, in their order
+ * @param name the name assigned by {@link NewFiles}
+ * @param metrics the column metrics by column ID; some columns may have none
+ * @param splitOffsets the start positions of the row groups, in order
  */
 public record DataFile(
         String name, long sizeBytes, long rowCount, Map<Integer, ColumnMetrics> metrics, List<Long> splitOffsets) {
@@ -20,7 +20,7 @@ public record DataFile(
         splitOffsets = List.copyOf(splitOffsets);
     }
 
-    /** When its newest record was written, by that record; the end of all times where nobody knows. */
+    /** Returns the largest record timestamp in the file, or the maximum value if it is unknown. */
     public long newestMicros() {
         ColumnMetrics times = metrics.get(TableColumns.TIMESTAMP_ID);
         return times == null || times.upperBound() == null
@@ -29,12 +29,13 @@ public record DataFile(
     }
 
     /**
-     * What a file has in one column. Counts are -1 where they say nothing: within lists and maps, and NaN outside of fractions.
+     * The metrics of one column in a file. A count is -1 where it does not apply: inside lists and maps, and the NaN
+     * count of non-floating-point columns.
      *
-     * @param sizeBytes in the file, compressed
-     * @param valueCount with nulls and NaN
-     * @param lowerBound no value is below it: Iceberg's single-value bytes; null where that is not known
-     * @param upperBound no value is above it
+     * @param sizeBytes the compressed size in the file
+     * @param valueCount includes nulls and NaNs
+     * @param lowerBound the lower bound in Iceberg's single-value serialization; null if unknown
+     * @param upperBound the upper bound, in the same form
      */
     public record ColumnMetrics(
             long sizeBytes,

@@ -3,7 +3,7 @@ package io.millrace.table;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/** Reads parts of a table's files, on whichever node they are stored. May block. */
+/** Reads byte ranges of a table's files from whichever broker stores them. May block. */
 @FunctionalInterface
 public interface FileParts {
     /** Returns exactly {@code length} bytes. */

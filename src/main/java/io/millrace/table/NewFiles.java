@@ -3,16 +3,19 @@ package io.millrace.table;
 import java.io.IOException;
 import java.io.OutputStream;
 
-/** Where a table's new files go. Names are random, so that nobody ever writes one twice. */
+/** Creates a table's new files. Names are random, so no file is ever written twice. */
 @FunctionalInterface
 public interface NewFiles {
-    /** Begins a file, which is complete once its stream was closed. What is never named by a commit is removed by others. */
+    /**
+     * Creates a file, which is complete once its stream is closed. Files that are never committed are cleaned up
+     * separately.
+     */
     NewFile create() throws IOException;
 
     /**
-     * A file that was begun.
+     * A file that is open for writing.
      *
-     * @param name stands for the file in {@link DataFile}
+     * @param name identifies the file in {@link DataFile}
      */
     record NewFile(String name, OutputStream bytes) {}
 }

@@ -12,7 +12,7 @@ public final class RejectionReasons {
 
     private RejectionReasons() {}
 
-    /** Adds to the count of a reason, unless it is new and there are {@value #MAX} already. */
+    /** Adds to the count of a reason, unless the reason is new and {@value #MAX} are already tracked. */
     public static void count(Map<String, Long> counts, String reason, long records) {
         String shown = reason.codePointCount(0, reason.length()) <= MAX_CHARS
                 ? reason
@@ -22,7 +22,7 @@ public final class RejectionReasons {
         }
     }
 
-    /** The most frequent reasons of several counts together. */
+    /** Merges several counts and returns the most frequent reasons. */
     public static Map<String, Long> sum(Stream<Map<String, Long>> counts) {
         Map<String, Long> all = new HashMap<>();
         counts.forEach(each -> each.forEach((reason, records) -> all.merge(reason, records, Long::sum)));

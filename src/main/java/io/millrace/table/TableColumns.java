@@ -3,10 +3,10 @@ package io.millrace.table;
 import java.util.List;
 
 /**
- * All columns of a table at one time. It changes when records bring fields that it lacks, and is kept whole ({@link ColumnsJson}), because
- * ids must never be given twice. Immutable.
+ * One version of a table's schema. It evolves when records contain new fields, and is persisted in full ({@link
+ * ColumnsJson}) because column IDs must never be reused. Immutable.
  *
- * @param lastColumnId the highest id that was ever given
+ * @param lastColumnId the highest column ID ever assigned
  */
 public record TableColumns(List<Column> columns, int lastColumnId) {
     public static final String PARTITION = "kafka_partition";
@@ -27,7 +27,7 @@ public record TableColumns(List<Column> columns, int lastColumnId) {
     /** Iceberg's reserved ID for the path column of position delete files. Readers match deletes to data files by its bounds. */
     public static final int DELETED_PATH_ID = Integer.MAX_VALUE - 101;
 
-    /** What each row has, whatever its record: the columns of a table whose topic is empty. */
+    /** The columns that every row has regardless of its record, and thus the initial schema of a table. */
     public static final TableColumns FIRST = new TableColumns(
             List.of(
                     Column.required(PARTITION_ID, PARTITION, ColumnType.Plain.INT, "partition"),
@@ -47,7 +47,7 @@ public record TableColumns(List<Column> columns, int lastColumnId) {
                             "headers")),
             7);
 
-    /** The columns of the table with the records that do not fit; they never change. */
+    /** The fixed schema of the table of rejected records. */
     public static final TableColumns REJECTED = new TableColumns(
             List.of(
                     Column.required(PARTITION_ID, PARTITION, ColumnType.Plain.INT, "partition"),

@@ -1,5 +1,6 @@
 /**
- * Topics as tables of Apache Iceberg: columns with their types and ids, and what a manifest says of a data file. Pure. May use common.
+ * The model of topics as Apache Iceberg tables: columns with their types and IDs, and the manifest metadata of data
+ * files. Pure. May use common.
  */
 @NullMarked
 package io.millrace.table;

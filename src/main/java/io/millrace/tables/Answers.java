@@ -6,16 +6,16 @@ import java.io.InterruptedIOException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/** Waits for answers on threads that may block. Stateless. */
+/** Awaits futures on threads that may block. Stateless. */
 final class Answers {
     private static final long PATIENCE_S = 15;
 
     private Answers() {}
 
     /**
-     * The answer.
+     * Waits for the result, with a timeout.
      *
-     * @param who is asked, for the sentence when nothing comes
+     * @param who the target of the request, for error messages
      */
     static <T> T await(Future<T> future, String who) throws IOException {
         CountDownLatch answered = new CountDownLatch(1);

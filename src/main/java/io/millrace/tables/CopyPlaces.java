@@ -7,7 +7,10 @@ import io.millrace.common.TopicId;
 import java.util.Comparator;
 import java.util.List;
 
-/** Has a table's files on as many nodes as its topic: the next ones by their numbers that are there. Thread-safe because it has no state. */
+/**
+ * Chooses the replicas of a table's files: the next active brokers by node ID, up to the topic's replication factor.
+ * Thread-safe because it has no state.
+ */
 public final class CopyPlaces implements TableTurns.Copies {
     private final ClusterView cluster;
     private final int nodeId;

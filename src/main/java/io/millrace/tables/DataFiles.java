@@ -9,9 +9,9 @@ import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.List;
 
-/** Reads data files wherever they lie. Thread-safe because it has no state of its own. */
+/** Reads data files from whichever broker stores them. Thread-safe because it has no state of its own. */
 public final class DataFiles {
-    /** The most that one read brings: what a node has in memory for a reader. */
+    /** The maximum size of one read, which bounds the broker's memory use per reader. */
     public static final int MAX_PART_BYTES = 512 << 10;
 
     private static final long TIMEOUT_MS = 10_000;
@@ -28,12 +28,12 @@ public final class DataFiles {
         this.peers = peers;
     }
 
-    /** Answers the other nodes. */
+    /** Starts serving reads from other brokers. */
     public Future<Void> serve() {
         return peers.serve(FileCall.KIND, this::readHere);
     }
 
-    /** Bytes from a position on, from the first node that has the file and answers. */
+    /** Reads a byte range from the first replica that has the file and responds. */
     public Future<Outcome<FilePart>> read(String table, String name, long position, int maxBytes) {
         FileCall call = new FileCall(table, name, position, Math.min(maxBytes, MAX_PART_BYTES));
         List<Integer> holders = DataFolder.holders(name);

@@ -25,8 +25,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The data files of this node: a folder for each table, named by its uuid. A file is written once, under a name that says which nodes are to have it and
- * is random otherwise. Thread-safe because it has no state of its own.
+ * The data files on this broker, in one directory per table UUID. A file is written once. Its name consists of its
+ * replicas' node IDs and a random UUID. Thread-safe because it has no state of its own.
  */
 public final class DataFolder {
     private static final String FOLDER = "millrace.tables";
@@ -38,7 +38,7 @@ public final class DataFolder {
     private final Supplier<UUID> random;
     private final FileHandover handover;
 
-    /** @param logDir what holds the folder of tables */
+    /** @param logDir the log directory that contains the tables directory */
     public DataFolder(Path logDir, int nodeId, Supplier<UUID> random, FileHandover handover) {
         this.root = logDir.resolve(FOLDER);
         this.nodeId = nodeId;
@@ -46,7 +46,9 @@ public final class DataFolder {
         this.handover = handover;
     }
 
-    /** The nodes that are to have a file, the one that wrote it first; none for what is no name of one. */
+    /**
+     * Returns a file's replicas, starting with the broker that wrote it. Empty if the name is not that of a data file.
+     */
     public static List<Integer> holders(String name) {
         Matcher matcher = NAME.matcher(name);
         return matcher.matches()
@@ -57,9 +59,10 @@ public final class DataFolder {
     }
 
     /**
-     * Takes new files of a table; when its stream was closed, each is on the disk of this node, and on that of another one that is to have it.
+     * Returns a factory for a table's new files. Once its stream is closed, a file is durable on this broker and on one
+     * other replica, if it has any.
      *
-     * @param copies other nodes that are to have them as well
+     * @param copies the other brokers that replicate the files
      */
     NewFiles ofTable(String table, List<Integer> copies) {
         String holders = Stream.concat(Stream.of(nodeId), copies.stream())
@@ -85,7 +88,7 @@ public final class DataFolder {
         return Files.exists(path(table, name));
     }
 
-    /** Where the copy of a file is written that another node has; it counts once it is {@link #kept}. */
+    /** Opens a temporary file for a replica fetched from another broker. {@link #kept} makes it visible. */
     OutputStream copy(String table, String name) throws IOException {
         make(root.resolve(table));
         return new DurableFile(unfinished(table, name));
@@ -99,7 +102,7 @@ public final class DataFolder {
         return Path.of(path(table, name) + ".part");
     }
 
-    /** A file that is on the disk with its name before it is closed: what names it will be believed. */
+    /** Fsyncs the file and its directory on close, because a commit that references the file relies on it. */
     private static final class DurableFile extends BufferedOutputStream {
         private final FileOutputStream file;
         private final Path path;
@@ -131,7 +134,9 @@ public final class DataFolder {
         }
     }
 
-    /** A file that goes when its disk takes no more of it, to leave the room to others, and says where that was: the disk does not. */
+    /**
+     * Deletes the file when a write fails, to free disk space, and adds the directory to the error, which the OS omits.
+     */
     private static final class NamedFile extends FileOutputStream {
         private final Path path;
 
@@ -152,9 +157,9 @@ public final class DataFolder {
     }
 
     /**
-     * Bytes of a file, as many as there are up to a bound.
+     * Reads up to {@code maxBytes} of a file.
      *
-     * @throws NoSuchFileException there is no such file
+     * @throws NoSuchFileException if the file does not exist
      */
     FilePart read(String table, String name, long position, int maxBytes) throws IOException {
         Path path = path(table, name);
@@ -172,7 +177,7 @@ public final class DataFolder {
 
     private Path path(String table, String name) throws NoSuchFileException {
         if (holders(name).isEmpty()) {
-            throw new NoSuchFileException(name); // Also for what no path can have in it.
+            throw new NoSuchFileException(name); // Also rejects characters that are invalid in a path.
         }
         Path path = root.resolve(table).resolve(name).normalize();
         if (path.getNameCount() != root.getNameCount() + 2 || !path.startsWith(root)) {
@@ -181,12 +186,15 @@ public final class DataFolder {
         return path;
     }
 
-    /** The tables that have files here. */
+    /** Returns the tables that have files on this broker. */
     List<String> tables() throws IOException {
         return names(root);
     }
 
-    /** Removes the files of a table that nothing names and that are older than this; those that are written at the moment are young. */
+    /**
+     * Deletes a table's unreferenced files that are older than {@code before}. The age limit protects files that are
+     * being written.
+     */
     int sweep(String table, Set<String> named, Instant before) throws IOException {
         Path folder = root.resolve(table);
         int removed = 0;

@@ -16,8 +16,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /**
- * Topics that were tables as well and were deleted, until the coordinators of these know where they ended. To be told of images before partitions are removed
- * for them. Thread-safe because its map is; bounded by the topics that are deleted within a few seconds.
+ * Tracks deleted topics that had a table, until the table coordinators know their end offsets. Must receive a metadata
+ * image before partitions are removed for it. Thread-safe because its map is. Its size is bounded by the number of
+ * topics deleted within a few seconds.
  */
 public final class DeletedTopics implements ImageListener {
     private final PartitionDirectory partitions;
@@ -25,12 +26,12 @@ public final class DeletedTopics implements ImageListener {
     private final Map<TopicId, Deleted> waiting = new ConcurrentHashMap<>();
 
     /**
-     * A topic that is gone.
+     * A deleted topic.
      *
-     * @param led partitions of it that this node led
+     * @param led its partitions that this broker led
      */
     private record Deleted(String name, List<HostedPartition> led) {
-        /** Empty until nobody writes to them any more. */
+        /** Returns the end offsets, or empty until all partitions are closed. */
         Optional<Map<Integer, Long>> ends() {
             return led.stream().allMatch(hosted -> hosted.snapshot().closed().isPresent())
                     ? Optional.of(led.stream()
@@ -64,7 +65,7 @@ public final class DeletedTopics implements ImageListener {
         return Future.succeededFuture();
     }
 
-    /** Those whose ends are known. */
+    /** Returns the notifications for the topics whose end offsets are known. */
     List<GoneCall> calls() {
         return waiting.entrySet().stream()
                 .flatMap(topic -> topic.getValue().ends().stream()

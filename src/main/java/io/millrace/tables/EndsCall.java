@@ -11,7 +11,10 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/** Asks a node where the tables end that it coordinates; the question is the number of who asks. Stateless. */
+/**
+ * The request for the end offsets of the tables that a broker coordinates. Its payload is the sender's node ID.
+ * Stateless.
+ */
 final class EndsCall {
     static final PeerRequest<Integer, Ends> KIND =
             new PeerRequest<>("table-ends", 1, new QuestionCodec(), new AnswerCodec());
@@ -19,10 +22,10 @@ final class EndsCall {
     private EndsCall() {}
 
     /**
-     * What some coordinators know. Immutable.
+     * The response from one broker's coordinator shards. Immutable.
      *
-     * @param shards those that answered
-     * @param offsets first offset that a table has not, by topic and partition
+     * @param shards the shards that responded
+     * @param offsets the first offset that is not in the table, by topic and partition
      */
     record Ends(Set<Integer> shards, Map<TopicId, Map<Integer, Long>> offsets) {}
 

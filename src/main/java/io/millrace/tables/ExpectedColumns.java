@@ -16,11 +16,11 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Gives tables without rows the columns that they will probably have. Immutable. */
+/** Gives empty tables the schema that they are expected to have. Immutable. */
 record ExpectedColumns(BlockingPool pool, RegistrySchemas schemas, TableShards shards) {
     private static final Logger log = LoggerFactory.getLogger(ExpectedColumns.class);
 
-    /** So long other tables wait for an empty one while the registry is away. */
+    /** The longest that an empty table delays other tables while the schema registry is unavailable. */
     private static final long PATIENCE_MS = 1_000;
 
     Future<?> give(TopicRegistration topic, TopicTable table) {

@@ -7,7 +7,7 @@ import java.io.DataOutput;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/** A question for bytes of a data file that another node has. Immutable. */
+/** A request for a byte range of a data file on another broker. Immutable. */
 record FileCall(String table, String name, long position, int maxBytes) {
     static final PeerRequest<FileCall, FilePart> KIND =
             new PeerRequest<>("table-file", 1, new QuestionCodec(), new AnswerCodec());

@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Fetches the data files that this node is to have as well, so that a table can be read while the node is away that wrote them. Thread-safe because a round
- * begins only when none is under way.
+ * Fetches the data files for which this broker is a replica, so that a table stays readable while the broker that wrote
+ * them is down. Thread-safe because rounds never overlap.
  */
 final class FileCopies {
     private static final Logger log = LoggerFactory.getLogger(FileCopies.class);
@@ -34,15 +34,15 @@ final class FileCopies {
     private final BlockingPool pool;
     private final BlockingPool handovers;
 
-    /** Files that are on their way here, with their tables. */
+    /** The files that are being fetched. */
     private final Set<KeepCall> underWay = ConcurrentHashMap.newKeySet();
 
     private final AtomicBoolean isBusy = new AtomicBoolean();
     private volatile boolean isStopped;
 
     /**
-     * @param pool one thread, on which files are fetched
-     * @param handovers threads on which those are fetched that somebody waits for
+     * @param pool a single thread for background fetches
+     * @param handovers the threads for fetches that a writer is waiting for
      */
     FileCopies(
             Vertx vertx,
@@ -59,7 +59,7 @@ final class FileCopies {
         this.handovers = handovers;
     }
 
-    /** Begins the regular rounds; they end when the answer is run. */
+    /** Starts the periodic rounds. Returns a handle that stops them. */
     Runnable start() {
         long timer = vertx.setPeriodic(ROUND_MS, round -> {
             if (isBusy.compareAndSet(false, true)) {
@@ -82,7 +82,7 @@ final class FileCopies {
         };
     }
 
-    /** Fetches a new file for the node that has written it, and answers once it is here. */
+    /** Fetches a new file at the request of the broker that wrote it, and responds once it is stored. */
     Future<Outcome<Boolean>> keep(KeepCall call) {
         return handovers
                 .run(() -> {
@@ -96,7 +96,7 @@ final class FileCopies {
                         "Failed to replicate data file " + call.name() + ": " + failure.getMessage()));
     }
 
-    /** A file whose nodes are all away holds nobody up; several of them end the round. */
+    /** A file whose replicas are all down is skipped. Several such failures end the round. */
     private int fetch(Known heard) throws IOException {
         int fetched = 0;
         int failed = 0;

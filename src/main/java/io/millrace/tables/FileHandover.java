@@ -12,11 +12,11 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Has each new data file on a second node before a commit can name it: a table must not lose the file with its newest records when the node
- * dies that wrote it. Thread-safe because it has no state.
+ * Replicates each new data file to a second broker before it can be committed, so that the table survives the loss of
+ * the broker that wrote it. Thread-safe because it has no state.
  */
 public final class FileHandover {
-    /** For a file of 64 MB, over a slow line. */
+    /** Enough for a 64 MB file over a slow link. */
     private static final long TIMEOUT_MS = 14_000;
 
     private final PeerCalls peers;
@@ -27,7 +27,10 @@ public final class FileHandover {
         this.nodeId = nodeId;
     }
 
-    /** The same file, which is complete once another node has it as well. Written by a thread that may block. */
+    /**
+     * Wraps the file so that closing it waits until another broker has a replica. The writing thread must be allowed to
+     * block.
+     */
     NewFile of(String table, NewFile file) {
         return new NewFile(file.name(), new HandedOver(file.bytes(), new KeepCall(table, file.name())));
     }
@@ -65,7 +68,7 @@ public final class FileHandover {
         }
     }
 
-    /** Completes with the first that has it, and fails with the last that could not take it. */
+    /** Succeeds when the first broker has stored the file. Fails with the last error if all of them fail. */
     private Future<Void> firstOf(List<Integer> others, KeepCall call) {
         Promise<Void> kept = Promise.promise();
         AtomicInteger left = new AtomicInteger(others.size());

@@ -3,8 +3,8 @@ package io.millrace.tables;
 import java.nio.ByteBuffer;
 
 /**
- * Some bytes of a data file. Immutable by convention.
+ * A byte range of a data file. Effectively immutable.
  *
- * @param sizeBytes of the whole file
+ * @param sizeBytes the size of the whole file
  */
 public record FilePart(long sizeBytes, ByteBuffer bytes) {}

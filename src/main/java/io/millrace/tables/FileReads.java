@@ -8,7 +8,7 @@ import java.nio.ByteBuffer;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/** Reads data files for who may wait, on whichever node they are. Thread-safe because it has no state of its own. */
+/** Blocking reads of data files from whichever broker stores them. Thread-safe because it has no state of its own. */
 public final class FileReads {
     private static final long PATIENCE_S = 15;
 
@@ -18,7 +18,7 @@ public final class FileReads {
         this.files = files;
     }
 
-    /** As many bytes as asked for, which are at most {@link DataFiles#MAX_PART_BYTES}. */
+    /** Reads exactly {@code length} bytes, which must not exceed {@link DataFiles#MAX_PART_BYTES}. */
     ByteBuffer read(String table, String name, long position, int length) throws IOException {
         Future<Outcome<FilePart>> asked = files.read(table, name, position, length);
         CountDownLatch answered = new CountDownLatch(1);

@@ -11,14 +11,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Removes data files of this node that no table has any more, or never had: those of a commit that came to nothing. Only what all coordinators together do
- * not know may go. Thread-safe because it has no state of its own.
+ * Deletes this broker's data files that no table references any longer, and those left by failed commits. Deletes only
+ * after all coordinators have responded. Thread-safe because it has no state of its own.
  */
 final class FileSweep {
     private static final Logger log = LoggerFactory.getLogger(FileSweep.class);
 
     private static final long ROUND_MS = 1_800_000;
-    /** A file is written, and then named, in less time. */
+    /** The minimum age for deletion. Writing and committing a file takes less time than this. */
     private static final long YOUNG_MS = 2 * 3_600_000L;
 
     private final Vertx vertx;
@@ -35,7 +35,7 @@ final class FileSweep {
         this.pool = pool;
     }
 
-    /** Begins the regular rounds; they end when the answer is run. */
+    /** Starts the periodic rounds. Returns a handle that stops them. */
     Runnable start() {
         long timer = vertx.setPeriodic(
                 ROUND_MS,

@@ -7,7 +7,10 @@ import io.millrace.peer.PeerCalls;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 
-/** Keeps the data files of this node as the tables of the cluster need them: fetches what is missing, removes what nobody has. Immutable. */
+/**
+ * Reconciles this broker's data files with the cluster's tables: fetches missing replicas and deletes unreferenced
+ * files. Immutable.
+ */
 public final class FileUpkeep {
     private final KnownFiles known;
     private final FileCopies copies;
@@ -33,7 +36,7 @@ public final class FileUpkeep {
         this.sweep = new FileSweep(vertx, clock, known, files, pool);
     }
 
-    /** Begins the regular work; it ends when the answer is run, which waits for what is under way. */
+    /** Starts the periodic tasks. Returns a handle that stops them and waits for work in progress. */
     public Runnable start() {
         known.serve().await();
         peers.serve(KeepCall.KIND, copies::keep).await();

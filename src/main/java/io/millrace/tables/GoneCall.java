@@ -10,9 +10,10 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Tells the coordinator of a table where partitions of its topic ended when that was deleted: the table lacks for ever what it has not by then. Immutable.
+ * Notifies a table's coordinator of the end offsets of its deleted topic. Records that are not in the table by then are
+ * permanently lost. Immutable.
  *
- * @param ends by partition
+ * @param ends the end offsets by partition
  */
 record GoneCall(String name, TopicId topic, Map<Integer, Long> ends) {
     static final PeerRequest<GoneCall, Boolean> KIND =

@@ -6,7 +6,7 @@ import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
 
-/** Asks a node to fetch a new data file and to answer once it has it on its disk. Immutable. */
+/** Asks a broker to fetch a new data file and to respond once it is on disk. Immutable. */
 record KeepCall(String table, String name) {
     static final PeerRequest<KeepCall, Boolean> KIND =
             new PeerRequest<>("table-keep", 1, new QuestionCodec(), new AnswerCodec());

@@ -16,7 +16,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Asks all coordinators which data files this node is to have. Thread-safe because it has no state of its own. */
+/**
+ * Queries all table coordinators for the data files that this broker should store. Thread-safe because it has no state
+ * of its own.
+ */
 final class KnownFiles {
     private static final long TIMEOUT_MS = 10_000;
 
@@ -33,14 +36,14 @@ final class KnownFiles {
     }
 
     /**
-     * What was heard. Immutable.
+     * The combined responses. Immutable.
      *
-     * @param isComplete whether every coordinator has answered; else a file may be known that is not here
-     * @param names by the uuid of their table
+     * @param isComplete whether every coordinator responded; if not, referenced files may be missing from {@code names}
+     * @param names the file names by table UUID
      */
     record Known(boolean isComplete, Map<String, Set<String>> names) {}
 
-    /** Answers the other nodes. */
+    /** Starts serving requests from other brokers. */
     Future<Void> serve() {
         return peers.serve(NamesCall.KIND, this::namedHere);
     }

@@ -10,7 +10,10 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/** Asks a node which files on another one its coordinators know; the question is the number of that other node. Stateless. */
+/**
+ * The request for the files that a broker's coordinators assign to a given replica. Its payload is that replica's node
+ * ID. Stateless.
+ */
 final class NamesCall {
     static final PeerRequest<Integer, Named> KIND =
             new PeerRequest<>("table-names", 1, new QuestionCodec(), new AnswerCodec());
@@ -18,10 +21,10 @@ final class NamesCall {
     private NamesCall() {}
 
     /**
-     * What some coordinators know. Immutable.
+     * The response from one broker's coordinator shards. Immutable.
      *
-     * @param shards those that answered
-     * @param names files by the uuid of their table
+     * @param shards the shards that responded
+     * @param names the file names by table UUID
      */
     record Named(Set<Integer> shards, Map<String, Set<String>> names) {}
 

@@ -1,6 +1,8 @@
 package io.millrace.tables;
 
-/** What lies behind the first open transaction of a partition; empty where none is open. Immutable. */
+/**
+ * The offsets from a partition's last stable offset to its high watermark. Empty if no transaction is open. Immutable.
+ */
 record OpenRange(int partition, long fromInclusive, long toExclusive) {
     long records() {
         return Math.max(0, toExclusive - fromInclusive);

@@ -7,8 +7,8 @@ import java.util.Map.Entry;
 import java.util.Optional;
 
 /**
- * How long open transactions have held a table back. Where transactions come and go, there is always one, so only those count that are still the first
- * of their partition. Confined to {@link TopicJob}.
+ * Tracks how long open transactions have blocked a table. A busy partition always has an open transaction, so only the
+ * age of its current first one counts. Confined to {@link TopicJob}.
  */
 final class OpenTransactions {
     private record Held(long offset, long sinceNanos) {}
@@ -33,7 +33,7 @@ final class OpenTransactions {
         records = ranges.stream().mapToLong(OpenRange::records).sum();
     }
 
-    /** Offsets that nobody can read yet. */
+    /** Returns the number of offsets beyond the last stable offsets. */
     long records() {
         return records;
     }
@@ -51,7 +51,7 @@ final class OpenTransactions {
                 .orElse(0L);
     }
 
-    /** What to do about the oldest. */
+    /** Describes the oldest open transaction and how to find its producer. */
     String sentence(long nowNanos) {
         return oldest(nowNanos)
                 .map(found -> "A transaction that started at offset "

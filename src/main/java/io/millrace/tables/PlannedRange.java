@@ -1,4 +1,4 @@
 package io.millrace.tables;
 
-/** Records of a partition that are to come into the table. Immutable. */
+/** The offsets of a partition that are planned for the next commit. Immutable. */
 record PlannedRange(int partition, long fromInclusive, long toExclusive) {}

@@ -23,8 +23,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings the records of some ranges into a translation, a piece at a time: one is in memory. Ends early when there is enough for one commit. Confined to
- * its context, but for the piece that the pool works on.
+ * Reads offset ranges from the log into a translation, with one chunk in memory at a time. Stops early when there is
+ * enough for one commit. Confined to its context, except for the chunk that the pool is processing.
  */
 final class RangeCopy {
     private static final Logger log = LoggerFactory.getLogger(RangeCopy.class);
@@ -45,12 +45,12 @@ final class RangeCopy {
 
     private long oldestTimestampMs = Long.MAX_VALUE;
 
-    /** Takes the record that the reader is positioned at. */
+    /** Receives the reader's current record. */
     @FunctionalInterface
     interface Sink {
         void add(int partition, RecordReader record) throws IOException, CorruptRecordException;
 
-        /** The rest of a batch, from this offset on, is corrupt. */
+        /** Called when a batch is corrupt from this offset on. */
         default void addUnreadable(int partition, long offset, RecordBatch batch) throws IOException {}
     }
 
@@ -79,7 +79,7 @@ final class RangeCopy {
         };
     }
 
-    /** @param isEnough asked after each piece */
+    /** @param isEnough checked after each chunk */
     RangeCopy(
             Context context,
             BlockingPool pool,
@@ -97,7 +97,7 @@ final class RangeCopy {
         this.isEnough = isEnough;
     }
 
-    /** The ranges that were copied: all that were planned, or the first of them and a part of one. */
+    /** Returns the ranges that were read: either the whole plan or a prefix of it, whose last range may be partial. */
     Future<List<OffsetRange>> run() {
         next();
         return done.future();
@@ -139,7 +139,7 @@ final class RangeCopy {
     private record PieceEnd(long nextOffset, int leaderEpoch) {}
 
     private void copied(PlannedRange range, PieceEnd end) {
-        // A range may end in offsets that compaction has emptied: then nothing comes any more.
+        // A read without progress means that compaction has removed the rest of the range.
         nextOffset = end.nextOffset() == nextOffset ? range.toExclusive() : end.nextOffset();
         leaderEpoch = Math.max(leaderEpoch, end.leaderEpoch());
         boolean isWhole = nextOffset >= range.toExclusive();

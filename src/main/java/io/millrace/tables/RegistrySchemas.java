@@ -12,7 +12,9 @@ import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
 
-/** Waits for the registry on the thread that translates records. Thread-safe because it has no state of its own. */
+/**
+ * Looks up schemas in the registry, blocking the translation thread. Thread-safe because it has no state of its own.
+ */
 public final class RegistrySchemas implements RowSchemas {
     private final SchemaLookup lookup;
 
@@ -20,12 +22,15 @@ public final class RegistrySchemas implements RowSchemas {
         this.lookup = lookup;
     }
 
-    /** For a topic whose settings may name a schema for what names none itself; waits for the registry. */
+    /**
+     * Returns the resolver for a topic, whose config may name subjects for payloads without a schema ID. Blocks on the
+     * registry.
+     */
     RowSchemas ofTopic(Map<String, String> settings) throws IOException {
         return new TopicSchemas(this, newest(settings, "key.schema.subject"), newest(settings, "value.schema.subject"));
     }
 
-    /** What the next keys or values of a topic are probably written with. */
+    /** Returns the schema that the topic's next keys or values are likely to use. */
     Future<Optional<SchemaLookup.Latest>> expected(TopicRegistration topic, boolean isKey) {
         String side = isKey ? "key" : "value";
         String named = topic.overrides().getOrDefault(side + ".schema.subject", "");

@@ -30,13 +30,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells the partitions of this node what their tables have, since retention keeps the rest for them; and tells the tables what was lost with a topic that was
- * deleted. Confined to its context.
+ * Propagates the end offsets of tables to this broker's partitions, so that retention keeps the records that are not in
+ * a table yet. Also reports the end offsets of deleted topics to their tables. Confined to its context.
  */
 public final class TableEnds {
     private static final Logger log = LoggerFactory.getLogger(TableEnds.class);
     private static final long ROUND_MS = 1_000;
-    /** Retention looks seldom; a topic can be deleted soon. */
+    /** Retention runs rarely, so end offsets are polled less often than topic deletions are reported. */
     private static final int ROUNDS_BETWEEN_QUESTIONS = 5;
 
     private static final long TIMEOUT_MS = 5_000;
@@ -54,7 +54,7 @@ public final class TableEnds {
     private int round;
     private boolean isBusy;
 
-    /** @param isCramped whether the disk of a partition has so little room that nothing is kept for tables there */
+    /** @param isCramped whether a partition's disk is so low on space that retention does not wait for tables */
     public TableEnds(
             Vertx vertx,
             ClusterView cluster,
@@ -75,7 +75,7 @@ public final class TableEnds {
         this.nodeId = nodeId;
     }
 
-    /** Begins the regular rounds; they end when the answer is run. */
+    /** Starts the periodic rounds. Returns a handle that stops them. */
     public Runnable start() {
         Future.all(peers.serve(EndsCall.KIND, asker -> endsHere()), peers.serve(GoneCall.KIND, this::gone))
                 .await();
@@ -127,7 +127,7 @@ public final class TableEnds {
                 .toList();
     }
 
-    // ---- what retention may delete
+    // ---- end offsets for retention
 
     private Future<?> ask(List<HostedPartition> waiting) {
         ClusterImage image = cluster.image();
@@ -155,7 +155,7 @@ public final class TableEnds {
                 }));
     }
 
-    /** What was heard of a table holds until something else is heard, or that it is gone. */
+    /** The last known end offset stays valid until a new one arrives or the table is known to be gone. */
     private void show(HostedPartition hosted, @Nullable Map<Integer, Long> ends, boolean isAllHeard) {
         long end = ends != null
                 ? ends.getOrDefault(hosted.topicPartition().partition(), 0L)
@@ -163,7 +163,7 @@ public final class TableEnds {
         hosted.table(new TableMark(end, isCramped.test(hosted)));
     }
 
-    // ---- what went with a topic
+    // ---- deleted topics
 
     private Future<?> tell(GoneCall gone) {
         Optional<Integer> coordinator = shards.leader(gone.name());

@@ -6,15 +6,15 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** How far the tables that this node keeps up to date are behind their topics. Thread-safe because it only reads. */
+/** Lag metrics of the tables that this broker coordinates. Thread-safe because it only reads. */
 public final class TableFigures implements FigureSource {
     private final Supplier<List<TableStanding>> standings;
     private final int maxSeries;
 
     /**
-     * Figures of tables.
+     * Creates the metrics source.
      *
-     * @param maxSeries tables with series of their own: those that are furthest behind
+     * @param maxSeries the maximum number of tables to export; those with the highest lag are chosen
      */
     public TableFigures(Supplier<List<TableStanding>> standings, int maxSeries) {
         this.standings = standings;

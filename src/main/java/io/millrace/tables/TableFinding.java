@@ -1,8 +1,8 @@
 package io.millrace.tables;
 
 /**
- * One thing that somebody on duty should know of a table. Immutable.
+ * An alert about a table. Immutable.
  *
- * @param kind stays the same while it stands, as the table does
+ * @param kind the alert name, which together with the table identifies the alert while it is active
  */
 public record TableFinding(String kind, String table, String sentence) {}

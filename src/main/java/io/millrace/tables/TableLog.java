@@ -7,25 +7,28 @@ import io.vertx.core.Future;
 import java.nio.ByteBuffer;
 import java.util.List;
 
-/** The records of topics, wherever they are led. Thread-safe in every implementation. */
+/** Reads topic records from whichever broker leads the partition. Implementations must be thread-safe. */
 public interface TableLog {
-    /** The first offset that can be read. */
+    /** Returns the log start offset. */
     Future<Outcome<Long>> start(TopicRegistration topic, int partition);
 
-    /** The end of what is committed and decided: the last stable offset. */
+    /** Returns the last stable offset. */
     Future<Outcome<Long>> end(TopicRegistration topic, int partition);
 
-    /** The end of what consumers can ever see of it: above the last stable offset while a transaction is open. */
+    /** Returns the high watermark, which exceeds the last stable offset while a transaction is open. */
     Future<Outcome<Long>> openEnd(TopicRegistration topic, int partition);
 
-    /** Whole batches from an offset on, below the last stable offset; the first may begin before it. None means that there are none. */
+    /**
+     * Reads whole batches from the offset up to the last stable offset. The first batch may start earlier. An empty
+     * result means that there are no more records.
+     */
     Future<Outcome<Found>> read(TopicRegistration topic, int partition, long offset, int maxBytes);
 
     /**
-     * What a read found.
+     * The result of a read.
      *
-     * @param aborted transactions whose records are not to be seen
-     * @param batches in memory; nobody else has them
+     * @param aborted the transactions whose records must be skipped
+     * @param batches an in-memory buffer that the caller owns
      */
     record Found(List<AbortedTransaction> aborted, ByteBuffer batches) {}
 }

@@ -4,9 +4,9 @@ import io.millrace.common.text.Amounts;
 import io.millrace.coordinator.table.TableHead;
 import java.util.Optional;
 
-/** Records that a topic lost before its table had them. Stateless. */
+/** Builds the alert for records that were deleted from a topic before they reached its table. Stateless. */
 final class TableLoss {
-    /** So long it is news. */
+    /** How long the alert stays active. */
     private static final long DAY_MS = 24 * 3_600_000L;
 
     private TableLoss() {}

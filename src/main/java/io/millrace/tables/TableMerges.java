@@ -12,7 +12,7 @@ import io.vertx.core.Future;
 import java.io.IOException;
 import java.util.List;
 
-/** Replaces files of a table by others with the same rows. Immutable. */
+/** Rewrites a table's files without changing its rows. Immutable. */
 record TableMerges(BlockingPool pool, TableShards shards, TableTurns.Ports ports) {
     /** Merges data files of the table, or of its table of rejected records. */
     Future<TopicTable> merge(TopicTable table, List<TableFile> files, boolean isRejected) {

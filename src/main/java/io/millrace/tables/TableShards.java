@@ -21,7 +21,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Finds the coordinator of a table: by the name of its topic, which one node leads. Thread-safe because it has no state of its own. */
+/**
+ * Routes commands to a table's coordinator shard, which is chosen by topic name. Thread-safe because it has no state of
+ * its own.
+ */
 public final class TableShards {
     private final ClusterView cluster;
     private final CoordinatorDirectory<TableEvent> shards;
@@ -42,7 +45,7 @@ public final class TableShards {
         this.nodeId = nodeId;
     }
 
-    /** Makes the topic that holds the tables' state where it does not exist yet. */
+    /** Creates the table state topic if it does not exist. */
     Future<Outcome<TopicRegistration>> ensure() {
         return topics.ensure(InternalTopics.TABLES, wanted);
     }
@@ -54,7 +57,7 @@ public final class TableShards {
                         .get(ShardHash.partitionOf(topic, tables.partitions().size())));
     }
 
-    /** The node that coordinates the table of a topic; empty while there is none. */
+    /** Returns the broker that coordinates the topic's table, if there is one. */
     public Optional<Integer> leader(String topic) {
         return shardOf(topic).filter(PartitionRegistration::hasLeader).map(PartitionRegistration::leader);
     }
@@ -70,7 +73,7 @@ public final class TableShards {
                 .allMatch(shard -> shard.leader() != nodeId || loaded.contains(shard.partition()));
     }
 
-    /** Has the coordinator of a topic's table decide, where this node is that. */
+    /** Submits a command to the table's coordinator. Returns an error if that is not this broker. */
     <R> Future<Outcome<R>> submit(String topic, TableCommand<R> command) {
         Optional<CoordinatorShard<TableEvent>> shard = shardOf(topic).flatMap(found -> shards.find(found.partition()));
         return shard.isEmpty()
@@ -80,7 +83,7 @@ public final class TableShards {
                 : shard.get().submit(command);
     }
 
-    /** All tables that this node coordinates, by their shards; shards that are not loaded yet are missing. */
+    /** Returns the tables that this broker coordinates, by shard. Shards that are still loading are omitted. */
     Future<Map<Integer, List<TopicTable>>> tables() {
         Map<Integer, Future<Outcome<List<TopicTable>>>> asked = new TreeMap<>();
         shards.all()

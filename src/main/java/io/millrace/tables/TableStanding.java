@@ -5,23 +5,23 @@ import io.millrace.common.text.Amounts;
 import java.util.Optional;
 
 /**
- * How far a table is behind its topic. Immutable.
+ * The lag of a table behind its topic. Immutable.
  *
- * @param table name of the topic
- * @param lagRecords offsets that it has not
+ * @param table the topic name
+ * @param lagRecords the number of offsets that are not in the table
  * @param lagKnown false before the first comparison with the topic and while it fails; the lag is then a lower bound
- * @param lagMs how long it has been behind
- * @param maxLagMs how long it may be behind by its settings
- * @param trouble why it does not go on, as a sentence; empty when all is well
+ * @param lagMs how long the table has been lagging
+ * @param maxLagMs the configured maximum lag
+ * @param trouble why the table is stalled; empty if it is healthy
  */
 public record TableStanding(
         String table, long lagRecords, boolean lagKnown, long lagMs, long maxLagMs, String trouble) {
     public static final TableStanding UNKNOWN = new TableStanding("", 0, false, 0, 0, "");
 
-    /** Reading and writing takes its time; below this nobody is told. */
+    /** The minimum lag for an alert, which allows for normal read and write time. */
     private static final long LEAST_MS = 60_000;
 
-    /** What somebody on duty should know: that it is far behind, and why. */
+    /** Returns an alert with the cause if the table lags too far. */
     public Optional<TableFinding> complaint() {
         if (lagMs < Math.max(LEAST_MS, 2 * maxLagMs)) {
             return Optional.empty();

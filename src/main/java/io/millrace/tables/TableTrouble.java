@@ -2,7 +2,7 @@ package io.millrace.tables;
 
 import java.io.IOException;
 
-/** Why a table cannot go on at the moment, as a sentence for a person. */
+/** Thrown when a table cannot make progress. The message is user-facing. */
 final class TableTrouble extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

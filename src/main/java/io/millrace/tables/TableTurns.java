@@ -33,9 +33,12 @@ import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/** One turn for one topic: looks how far its table is behind, and commits what is due. Confined to its context. */
+/**
+ * Runs one update cycle for a topic: measures its table's lag and commits the records that are due. Confined to its
+ * context.
+ */
 public final class TableTurns {
-    /** What one commit takes at most. */
+    /** The size at which a commit is ended. */
     private static final long ENOUGH_BYTES = 64L << 20;
 
     private final Context context;
@@ -44,10 +47,10 @@ public final class TableTurns {
     private final Ports ports;
     private final TopicLook look;
     private final ExpectedColumns expected;
-    /** Whether the commit under way is to end soon. */
+    /** Whether the commit in progress should end early. */
     private boolean isHurried;
 
-    /** Makes translations; see {@link RangeTranslation}. */
+    /** Creates a {@link RangeTranslation}. */
     @FunctionalInterface
     public interface Translator {
         RangeTranslation begin(
@@ -55,16 +58,16 @@ public final class TableTurns {
                 throws IOException;
     }
 
-    /** Chooses the other nodes that are to have the files of a table. */
+    /** Chooses the other brokers that replicate a table's files. */
     @FunctionalInterface
     public interface Copies {
         List<Integer> of(TopicId topic);
     }
 
     /**
-     * What the work is done with.
+     * The dependencies of an update cycle.
      *
-     * @param pool one thread, on which records are translated
+     * @param pool a single thread on which records are translated
      */
     public record Ports(
             BlockingPool pool,
@@ -75,7 +78,7 @@ public final class TableTurns {
             Translator translator,
             Copies copies,
             Supplier<UUID> random) {
-        /** Where new files of one of the two tables of a topic go. */
+        /** Returns the file factory for a topic's main table or its table of rejected records. */
         NewFiles newFiles(TopicTable table, TableVersion version) {
             return files.ofTable(version.uuid(), copies.of(table.topic()));
         }
@@ -102,12 +105,12 @@ public final class TableTurns {
         this.expected = new ExpectedColumns(ports.pool(), ports.schemas(), shards);
     }
 
-    /** Has the commit under way end with what it has. */
+    /** Asks the commit in progress to finish with the records read so far. */
     void hurry() {
         isHurried = true;
     }
 
-    /** Whether there is more to commit at once. */
+    /** Runs one cycle. The result is true if more records are ready to commit. */
     Future<Boolean> turn(TopicJob job, BooleanSupplier isSomebodyElseWaiting) {
         isHurried = false;
         job.snapshotTime().lookBegins(clock.nowMs());
@@ -156,7 +159,7 @@ public final class TableTurns {
         throw new TableTrouble(((Outcome.Refused<T>) outcome).refusal().message());
     }
 
-    /** Of the newest file: tells how much waits without reading it. */
+    /** Returns the row size of the newest file, for estimating the backlog without reading it. */
     private static long bytesPerRow(TopicTable table) {
         List<TableFile> files = table.rows().currentFiles().stream()
                 .filter(file -> !file.isDeletes())
@@ -202,7 +205,7 @@ public final class TableTurns {
         });
     }
 
-    /** The first rows of a table bring a column for keys, whether they have any or not. */
+    /** A table's first commit adds a key column even if its rows have no keys. */
     static Translated withFirstColumns(TopicTable table, Translated content) {
         return table.rows().snapshots().isEmpty() ? content.with(FirstColumns.withKey(content.columns())) : content;
     }

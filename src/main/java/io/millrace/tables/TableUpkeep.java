@@ -27,13 +27,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the tables small that this node coordinates: has snapshots expire and rows go by their age, and merges small files, one table at a time and beside
- * the commits of new records. Confined to its context.
+ * Maintains the tables that this broker coordinates: expires snapshots, applies retention and merges small files.
+ * Handles one table at a time, concurrently with the commits of new records. Confined to its context.
  */
 public final class TableUpkeep {
     private static final Logger log = LoggerFactory.getLogger(TableUpkeep.class);
     private static final long ROUND_MS = 10_000;
-    /** After a merge that has failed: it costs as much the next time. */
+    /** The backoff after a failed merge, whose retry is just as expensive. */
     private static final long PAUSE_NANOS = 60_000_000_000L;
 
     /** Merges of one table in a round, so that a busy table does not hold up the others. */
@@ -53,7 +53,7 @@ public final class TableUpkeep {
     private final Map<TopicId, Future<TopicTable>> retries = new HashMap<>();
 
     private final Map<TopicId, Long> pausedUntilNanos = new HashMap<>();
-    /** Tables of this node, as the last round found them. */
+    /** The tables that this broker coordinated in the last round. */
     private volatile List<TableHead> heads = List.of();
 
     private boolean isBusy;
@@ -61,7 +61,7 @@ public final class TableUpkeep {
     private long timer;
     private final Promise<Void> idle = Promise.promise();
 
-    /** @param pool one thread, on which files are merged and rejected records are translated again */
+    /** @param pool a single thread on which files are merged and rejected records are retried */
     public TableUpkeep(
             Vertx vertx,
             Clock clock,
@@ -85,7 +85,7 @@ public final class TableUpkeep {
         context.runOnContext(ignored -> timer = vertx.setPeriodic(ROUND_MS, round -> begin()));
     }
 
-    /** Completes when what is under way has ended. */
+    /** Stops maintenance. Completes when the work in progress has finished. */
     public Future<Void> stop() {
         context.runOnContext(ignored -> {
             isStopped = true;
@@ -97,7 +97,9 @@ public final class TableUpkeep {
         return idle.future();
     }
 
-    /** Tables of this node that lack records for ever, of late; any thread. */
+    /**
+     * Returns alerts for this broker's tables that recently lost records permanently. May be called from any thread.
+     */
     public List<TableFinding> losses(long nowMs) {
         return heads.stream()
                 .flatMap(table -> TableLoss.of(table, nowMs).stream())

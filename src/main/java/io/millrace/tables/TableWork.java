@@ -23,8 +23,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the tables up to date that this node coordinates: one at a time, those first that somebody loads. Confined to one context, but for what is
- * published in concurrent maps.
+ * Schedules the updates of the tables that this broker coordinates, one at a time, prioritizing tables that a client is
+ * loading. Confined to one context, except for the state published in concurrent maps.
  */
 public final class TableWork {
     private static final Logger log = LoggerFactory.getLogger(TableWork.class);
@@ -67,7 +67,7 @@ public final class TableWork {
         context.runOnContext(ignored -> timer = vertx.setPeriodic(ROUND_MS, round -> look()));
     }
 
-    /** Begins nothing more; completes when the turn under way has ended. */
+    /** Stops starting new cycles. Completes when the current cycle has finished. */
     public Future<Void> stop() {
         Promise<Void> stopped = Promise.promise();
         context.runOnContext(ignored -> {
@@ -82,7 +82,7 @@ public final class TableWork {
         return stopped.future();
     }
 
-    /** Brings what is in a topic now into its table; completes when that is done, or when nobody is to wait for it any longer. */
+    /** Commits the topic's current records to its table. Completes when that is done or the load timeout expires. */
     Future<Void> refresh(TopicId topic) {
         Promise<Void> fresh = Promise.promise();
         context.runOnContext(ignored -> {
@@ -103,7 +103,10 @@ public final class TableWork {
         return fresh.future();
     }
 
-    /** How a table stands that this node keeps up to date; where its topic was deleted, what hinders that of the next one of its name. */
+    /**
+     * Returns the lag of a table that this broker coordinates. If its topic was deleted, returns the status of the new
+     * topic with the same name.
+     */
     TableStanding standing(TopicId topic, String name) {
         TableStanding known = standings.get(topic);
         return known != null
@@ -114,7 +117,7 @@ public final class TableWork {
                         .orElse(TableStanding.UNKNOWN);
     }
 
-    /** The same of all of them; any thread. */
+    /** Returns the lag of all tables that this broker coordinates. May be called from any thread. */
     public List<TableStanding> standings() {
         return List.copyOf(standings.values());
     }
@@ -190,7 +193,7 @@ public final class TableWork {
                         failed(job, turn.cause(), nowNanos);
                         waiting.forEach(job::await);
                     } else if (turn.result()) {
-                        // There is more than one commit takes.
+                        // The backlog did not fit in one commit.
                         job.succeed(0, nowNanos);
                         waiting.forEach(job::await);
                         if (job.queue()) {

@@ -18,9 +18,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** What can be asked of the tables that this node coordinates. Thread-safe because it has no state of its own. */
+/** The operations on the tables that this broker coordinates. Thread-safe because it has no state of its own. */
 public final class Tables {
-    /** What the addresses of all files begin with: a bucket that this node serves, and the path of the files in it. */
+    /** The prefix of all file locations: a virtual bucket that this broker serves, and the path within it. */
     private static final String ADDRESS = "s3://iceberg/files/";
 
     private static final int LOADING_ROUNDS = 30;
@@ -39,12 +39,15 @@ public final class Tables {
         this.upkeep = upkeep;
     }
 
-    /** The node that coordinates the table of a topic; empty while there is none. */
+    /** Returns the broker that coordinates the topic's table, if there is one. */
     public Optional<Integer> leader(String topic) {
         return shards.leader(topic);
     }
 
-    /** All tables that this node coordinates. Waits a moment for a coordinator that is reading its log, then fails. */
+    /**
+     * Returns all tables that this broker coordinates. Waits briefly for a coordinator that is still loading, then
+     * fails.
+     */
     public Future<List<TopicTable>> all() {
         return all(LOADING_ROUNDS);
     }
@@ -61,12 +64,12 @@ public final class Tables {
         });
     }
 
-    /** Makes room for the first table of the cluster, where there is none yet. */
+    /** Creates the table state topic if it does not exist. */
     public Future<Void> prepare() {
         return shards.ensure().mapEmpty();
     }
 
-    /** The table of a topic by its name; empty where there is none. Waits a moment for a coordinator that is reading its log. */
+    /** Returns the topic's table, if it has one. Waits briefly for a coordinator that is still loading. */
     public Future<Outcome<Optional<TopicTable>>> find(String topic) {
         return find(topic, LOADING_ROUNDS);
     }
@@ -84,12 +87,12 @@ public final class Tables {
         });
     }
 
-    /** The same with every record that was acknowledged before, unless that takes too long. */
+    /** Returns the topic's table after committing all previously acknowledged records, unless that times out. */
     public Future<Outcome<Optional<TopicTable>>> findFresh(TopicId id, String topic) {
         return work.refresh(id).compose(refreshed -> find(topic));
     }
 
-    /** What a reader gets who loads the table, or the one with what did not fit. */
+    /** Returns the load response for the main table or the table of rejected records. */
     public LoadedTable load(TopicTable table, boolean isRejected) {
         TableVersion version = isRejected ? table.rejected() : table.rows();
         MetadataFiles files = metadata(table, version);
@@ -100,11 +103,11 @@ public final class Tables {
                 files.current(version).toString());
     }
 
-    /** A table with what the addresses of its files begin with, and the address and the text of its metadata. */
+    /** A table's UUID, location, metadata location and metadata JSON. */
     public record LoadedTable(String uuid, String location, String metadataAddress, String metadata) {}
 
     /**
-     * A file that describes one of the two tables of a topic; empty where there is none.
+     * Returns a metadata file of a topic's main table or its table of rejected records, if the file exists.
      *
      * @param authorize fails if the caller may not read this version of the table
      */
@@ -127,12 +130,12 @@ public final class Tables {
         return new MetadataFiles(location(table, version), lengths);
     }
 
-    /** What the addresses of all files of one of the two tables begin with. */
+    /** Returns the location of a topic's main table or its table of rejected records. */
     static String location(TopicTable table, TableVersion version) {
         return ADDRESS + table.head().name() + "/" + version.uuid();
     }
 
-    /** Forgets a table; its topic begins another one where it still is to be a table. */
+    /** Drops a table. If tables are still enabled for the topic, a new one is created. */
     public Future<Outcome<TopicTable>> drop(TopicTable table) {
         return shards.submit(table.head().name(), new TableCommand.Drop(table.topic()))
                 .map(answer -> answer instanceof Outcome.Done<Outcome<TopicTable>> done
@@ -140,7 +143,7 @@ public final class Tables {
                         : new Outcome.Refused<>(((Outcome.Refused<Outcome<TopicTable>>) answer).refusal()));
     }
 
-    /** Translates records again that did not fit; fails with a sentence where that is not possible. */
+    /** Translates the rejected records again. Fails with a user-facing message if that is not possible. */
     public Future<TopicTable> retry(TopicRegistration topic, TopicTable table) {
         return upkeep.retry(topic, table);
     }

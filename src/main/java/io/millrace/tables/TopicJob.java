@@ -6,20 +6,20 @@ import io.vertx.core.Promise;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What is to be done for one topic's table, and how it stands. Confined to {@link TableWork}. */
+/** The scheduling state and lag of one topic's table. Confined to {@link TableWork}. */
 final class TopicJob {
     private static final long FIRST_PAUSE_NANOS = 250_000_000L;
     private static final int MOST_DOUBLINGS = 7;
-    /** Transactions are usually over by then. */
+    /** Transactions normally complete within this time. */
     private static final long MOST_OPEN_MS = 60_000;
 
     private TopicRegistration topic;
     private TableSettings settings;
-    /** Those who want the records that are there when the next turn begins. */
+    /** The load requests waiting for the next update cycle. */
     private List<Promise<Void>> waiting = new ArrayList<>();
 
     private boolean isQueued;
-    /** Whether a turn is to commit whatever there is. */
+    /** Whether this cycle must commit regardless of the backlog's size and age. */
     private boolean isWanted;
 
     private boolean isBehind;
@@ -66,14 +66,14 @@ final class TopicJob {
         return !waiting.isEmpty();
     }
 
-    /** Puts it into the queue; false when it is there already. */
+    /** Marks the job as queued. Returns false if it already was. */
     boolean queue() {
         boolean isNew = !isQueued;
         isQueued = true;
         return isNew;
     }
 
-    /** Begins a turn; whoever comes later waits for the next one. */
+    /** Starts a cycle and returns its waiters. Later requests wait for the next cycle. */
     List<Promise<Void>> begin() {
         isQueued = false;
         isWanted = !waiting.isEmpty();
@@ -86,12 +86,12 @@ final class TopicJob {
         return nowNanos - nextLookNanos >= 0;
     }
 
-    /** Takes note of what nobody can read yet. */
+    /** Records the offset ranges that open transactions block. */
     void seesOpen(List<OpenRange> ranges, long nowNanos) {
         open.see(ranges, nowNanos);
     }
 
-    /** Whether what the topic has more than the table is to be committed now. */
+    /** Records the lag and returns whether a commit is due. */
     boolean sees(long lag, long enoughRecords, long nowNanos) {
         lagRecords = lag;
         if (lag == 0) {
@@ -107,14 +107,14 @@ final class TopicJob {
         return isBehind ? (nowNanos - behindSinceNanos) / 1_000_000 : 0;
     }
 
-    /** A turn went well; the table is as it should be. */
+    /** Records a successful cycle and schedules the next one. */
     void succeed(long lookInNanos, long nowNanos) {
         failures = 0;
         trouble = "";
         nextLookNanos = nowNanos + lookInNanos;
     }
 
-    /** Everything that was there has been committed. */
+    /** Records that the whole backlog was committed. */
     void caughtUp(long nowNanos) {
         isBehind = false;
         lagRecords = 0;
@@ -122,15 +122,15 @@ final class TopicJob {
         committedNanos = nowNanos;
     }
 
-    /** Whether the table is new enough for who loads it. */
+    /** Returns whether the last commit is recent enough to serve a load without a refresh. */
     boolean isYoung(long nowNanos) {
         return hasCommitted && nowNanos - committedNanos < settings.minIntervalMs() * 1_000_000;
     }
 
-    /** A turn failed; the next one comes after a pause that grows. */
+    /** Records a failed cycle and backs off exponentially. Returns whether the reason is new. */
     boolean fail(String why, long nowNanos) {
         boolean isNews = !why.equals(trouble);
-        if (!isBehind) { // Perhaps: it could not be looked at.
+        if (!isBehind) { // The lag is unknown, so assume that the table is behind.
             isBehind = true;
             behindSinceNanos = nowNanos;
         }

@@ -11,13 +11,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Compares a topic with its table: what is to come, and what never will. Immutable. */
+/** Compares a topic with its table to find the records to commit and those that are lost. Immutable. */
 record TopicLook(TableLog records, TableShards shards) {
     /**
-     * A partition beside its table.
+     * The offsets of a partition and of its table.
      *
-     * @param known where the table ends; -1 where it has not begun
-     * @param start the first offset that the table can still have
+     * @param known the table's end offset; -1 if it has none yet
+     * @param start the first offset that can still be added to the table
      */
     record Seen(int partition, long known, long start, long end) {}
 
@@ -41,7 +41,9 @@ record TopicLook(TableLog records, TableShards shards) {
                 .toList();
     }
 
-    /** Has the table take note of where its topic begins, if that is news: what it lacks before is counted as lost. */
+    /**
+     * Advances the table to the topic's log start offsets where it is behind them. The skipped records count as lost.
+     */
     Future<TopicTable> skip(TopicRegistration topic, TopicTable table, List<Seen> partitions) {
         Map<Integer, Long> starts = partitions.stream()
                 .filter(seen -> seen.known() < seen.start())
@@ -53,7 +55,7 @@ record TopicLook(TableLog records, TableShards shards) {
                         .map(TableTurns::granted);
     }
 
-    /** What nobody can read yet. */
+    /** Returns the offset ranges that open transactions block. */
     Future<List<OpenRange>> open(TopicRegistration topic) {
         List<Future<OpenRange>> ranges = topic.partitions().stream()
                 .map(PartitionRegistration::partition)

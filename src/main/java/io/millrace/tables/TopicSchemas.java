@@ -8,10 +8,10 @@ import java.io.IOException;
 import java.util.Optional;
 
 /**
- * Schemas for the records of one topic. Immutable.
+ * Resolves the schemas of one topic's records. Immutable.
  *
- * @param key describes keys that name no schema
- * @param value the same for values
+ * @param key the schema for keys without a schema ID
+ * @param value the schema for values without a schema ID
  */
 record TopicSchemas(RowSchemas registry, Optional<Outcome<SchemaTag>> key, Optional<Outcome<SchemaTag>> value)
         implements RowSchemas {

@@ -6,10 +6,10 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What to write instead of what people bring along from other languages. Stateless. */
+/** Suggests the CEL equivalent of syntax from other languages. Stateless. */
 final class Advice {
     private static final Pattern TEXTS = Pattern.compile("\"(?:[^\"\\\\]|\\\\.)*\"|'(?:[^'\\\\]|\\\\.)*'");
-    /** Operators of other languages, as they stand outside of texts. */
+    /** Operators from other languages, matched outside string literals. */
     private static final Pattern FOREIGN = Pattern.compile(
             "===|!==|<>|(?<![=!<>])=(?!=)|(?<!&)&(?!&)|(?<!\\|)\\|(?!\\|)|(?i:\\b(?:and|or|not|like|is)\\b)(?!\\s*[.(])");
 
@@ -29,7 +29,7 @@ final class Advice {
 
     private Advice() {}
 
-    /** For an expression that does not compile, with what the compiler says of it. */
+    /** Returns a hint for an expression that failed to compile with the given error. */
     static Optional<String> on(String expression, String complaint) {
         Matcher unknown = UNKNOWN_NAME.matcher(complaint);
         Matcher foreign = FOREIGN.matcher(TEXTS.matcher(expression)

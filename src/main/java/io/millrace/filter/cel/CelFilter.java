@@ -11,9 +11,9 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A compiled expression. Confined to one user at a time. */
+/** A compiled CEL expression. Not thread-safe. */
 final class CelFilter implements RecordFilter {
-    /** The expression with the bounds of each size. */
+    /** One program per size class, each with that class's iteration limit. */
     private final Map<SizeClass, CelRuntime.Program> programs;
 
     private final UsedFields fields;

@@ -28,14 +28,14 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Makes filters out of expressions. Stateless; the environment is built with the class.
+ * Compiles CEL expressions into filters. Stateless; the CEL environment is built on class initialization.
  *
- * <p>An expression costs bounded time and memory for each record: its size is bounded; text and lists cannot be put together, and
- * the macros that make lists are missing, so that no value is larger than the record; regular expressions are RE2, of a bounded
- * program; and the larger a record is, the fewer turns its loops may take.
+ * <p>Evaluation takes bounded time and memory per record. The expression size is limited. Concatenation and the macros
+ * that build lists are disabled, so no value is larger than the record. Regular expressions use RE2 with a limited
+ * program size. The loop iteration limit decreases as the record size grows.
  */
 public final class CelFilters {
-    /** Characters of an expression. */
+    /** The maximum length of an expression. */
     public static final int MAX_EXPRESSION_CHARS = 4_096;
 
     private static final int MAX_NODES = 500;
@@ -88,7 +88,7 @@ public final class CelFilters {
                 .build();
     }
 
-    /** Compiles an expression; its value must be true or false. */
+    /** Compiles an expression, which must evaluate to a boolean. */
     public static FilterCompilation compile(String expression) {
         if (expression.length() > MAX_EXPRESSION_CHARS) {
             return new Faulty(
@@ -136,7 +136,7 @@ public final class CelFilters {
                 line, column, Advice.on(expression, first.getMessage()).orElseGet(() -> sentence(first.getMessage())));
     }
 
-    /** The parser lists every token that it knows of for each one that it does not want. */
+    /** Shortens parser errors, which list every expected token. */
     private static String sentence(String message) {
         String text = UNWANTED_TOKEN
                 .matcher(message)
@@ -148,7 +148,7 @@ public final class CelFilters {
         return text.endsWith(".") ? text : text + ".";
     }
 
-    /** Sizes of records and how many turns of loops an expression may take for each, so that turns times bytes stay bounded. */
+    /** Record size classes and their loop iteration limits, which keep iterations times bytes bounded. */
     enum SizeClass {
         SMALL(8 << 10, 10_000),
         MIDDLE(128 << 10, 500),

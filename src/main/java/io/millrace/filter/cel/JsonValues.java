@@ -13,13 +13,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** JSON as the values of CEL: integers of 64 bits stay exact, larger numbers and fractions become doubles. Stateless. */
+/** Converts JSON to CEL values. 64-bit integers stay exact; larger and fractional numbers become doubles. Stateless. */
 final class JsonValues {
     private static final JsonFactory FACTORY = new JsonFactory();
 
     private JsonValues() {}
 
-    /** The one JSON value that the text consists of; empty when it is something else. */
+    /** Parses the text as a single JSON value, or returns empty if it is anything else. */
     static Optional<Object> read(ByteBuffer text) {
         try (JsonParser parser = FACTORY.createParser(Payloads.bytes(text))) {
             JsonToken first = parser.nextToken();
@@ -33,7 +33,7 @@ final class JsonValues {
         }
     }
 
-    /** The value that begins with a token; as deep as the parser allows. */
+    /** Parses the value that starts with the token. The parser limits the nesting depth. */
     private static Object value(JsonParser parser, JsonToken token) throws IOException {
         return switch (token) {
             case START_OBJECT -> {

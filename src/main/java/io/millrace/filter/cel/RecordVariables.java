@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What an expression sees of a record; made when it is asked for, and only then. Confined to the test of its record. */
+/** The variables that an expression sees for a record, computed lazily. Confined to the evaluation of that record. */
 final class RecordVariables implements CelVariableResolver {
     private final CandidateRecord record;
     private final Map<String, Object> made = new HashMap<>(4);
@@ -23,7 +23,7 @@ final class RecordVariables implements CelVariableResolver {
         this.record = record;
     }
 
-    /** Bytes of key and value. */
+    /** Returns the combined size of the key and the value. */
     int sizeBytes() {
         return length(record.key()) + length(record.value());
     }
@@ -44,7 +44,7 @@ final class RecordVariables implements CelVariableResolver {
         return Optional.ofNullable(known);
     }
 
-    /** A variable that was asked for before. */
+    /** Returns a variable if it has already been computed. */
     Optional<Object> made(String name) {
         return Optional.ofNullable(made.get(name));
     }
@@ -77,7 +77,10 @@ final class RecordVariables implements CelVariableResolver {
         return Payloads.text(payload, PayloadFormat.of(payload), Integer.MAX_VALUE);
     }
 
-    /** JSON as maps, lists and so on, text and integers as what they are, other bytes as bytes. */
+    /**
+     * Converts a payload by its format: JSON to maps and lists, text to a string, integers to numbers, and anything
+     * else to bytes.
+     */
     private static Object value(@Nullable ByteBuffer payload) {
         if (payload == null) {
             return NullValue.NULL_VALUE;

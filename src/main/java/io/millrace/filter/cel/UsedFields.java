@@ -14,20 +14,21 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /**
- * The fields that an expression takes from records, such as {@code value.price}, and whether any record had them: a field that none has is
- * probably misspelt, which would otherwise look as if nothing matched. Confined to its filter.
+ * Tracks the record fields that an expression references, such as {@code value.price}, and whether any record had them.
+ * A field that never appears is probably misspelled, which would otherwise look like a filter without matches. Confined
+ * to its filter.
  */
 final class UsedFields {
     private static final List<String> ROOTS = List.of("key", "value", "headers");
     private static final String INDEX = "_[_]";
     private static final int MAX_SIBLINGS = 12;
 
-    /** A field by its way from a variable down. */
+    /** A field, identified by its path from a variable. */
     private static final class Field {
         private final List<String> path;
         private boolean seen;
         private boolean missed;
-        /** Names that stood where the field was looked for. */
+        /** The names that were found at the level where the field was expected. */
         private final TreeSet<String> siblings = new TreeSet<>();
 
         Field(List<String> path) {
@@ -41,7 +42,7 @@ final class UsedFields {
         this.fields = paths.stream().map(Field::new).toList();
     }
 
-    /** Fields that an expression needs; those that it only asks for with {@code has} are not among them. */
+    /** Collects the fields that an expression requires, excluding those that it only tests with {@code has}. */
     static UsedFields of(CelAbstractSyntaxTree tree) {
         return new UsedFields(CelNavigableAst.fromAst(tree)
                 .getRoot()
@@ -57,7 +58,7 @@ final class UsedFields {
         return fields.stream().map(field -> field.path).toList();
     }
 
-    /** The names from a variable of records down to this expression; empty where it is none of their fields. */
+    /** Returns the path from a record variable to this expression, or an empty list if it is not a record field. */
     private static List<String> path(CelExpr expression) {
         ExprKind.Kind kind = expression.getKind();
         if (kind == ExprKind.Kind.IDENT) {
@@ -87,7 +88,9 @@ final class UsedFields {
         return path;
     }
 
-    /** Looks which fields a record has, among those that no record had before; only at what the expression has looked at itself. */
+    /**
+     * Checks a record for the fields not seen so far. Inspects only the variables that the expression has evaluated.
+     */
     void look(RecordVariables variables, boolean failed) {
         for (Field field : fields) {
             if (!field.seen) {
@@ -111,7 +114,7 @@ final class UsedFields {
         field.seen = true;
     }
 
-    /** Which field no record had, and what there was instead. */
+    /** Describes a field that no record had, and the fields found instead. */
     Optional<String> neverSeen() {
         return fields.stream()
                 .filter(field -> field.missed && !field.seen)
@@ -139,7 +142,7 @@ final class UsedFields {
                                                 .toList()) + ".");
     }
 
-    /** Whether two names differ in one letter: one more, one less, another one, or two that changed places. */
+    /** Returns whether two names differ by one insertion, deletion, substitution or transposition. */
     static boolean isNear(String one, String other) {
         int head = 0;
         int shorter = Math.min(one.length(), other.length());

@@ -1,6 +1,6 @@
 /**
- * Filters written in CEL, the Common Expression Language. The only package that knows the library; it is loaded when the first
- * expression is compiled. May depend on filter, record and common.
+ * Filters written in CEL, the Common Expression Language. This is the only package that uses the CEL library, which is
+ * loaded when the first expression is compiled. May depend on filter, record and common.
  */
 @NullMarked
 package io.millrace.filter.cel;

@@ -7,11 +7,11 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.function.BiConsumer;
 
-/** Values in Avro's binary encoding, one behind the other. Confined to its user. */
+/** Writes a sequence of values in Avro's binary encoding. Not thread-safe. */
 final class AvroBytes {
     private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
 
-    /** An int or a long: both are written alike. */
+    /** Writes an int or a long, which have the same encoding. */
     AvroBytes number(long value) {
         long rest = (value << 1) ^ (value >> 63);
         while ((rest & ~0x7FL) != 0) {
@@ -31,7 +31,7 @@ final class AvroBytes {
         return raw(value);
     }
 
-    /** Without a length. */
+    /** Writes bytes without a length prefix. */
     AvroBytes raw(ByteBuffer value) {
         byte[] copy = new byte[value.remaining()];
         value.duplicate().get(copy);
@@ -39,12 +39,12 @@ final class AvroBytes {
         return this;
     }
 
-    /** The value of a union of null and something is null. */
+    /** Selects the null branch of a nullable union. */
     AvroBytes none() {
         return number(0);
     }
 
-    /** The value of a union of null and something follows. */
+    /** Selects the non-null branch of a nullable union. The value must follow. */
     AvroBytes some() {
         return number(1);
     }

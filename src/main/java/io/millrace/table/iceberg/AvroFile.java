@@ -8,22 +8,25 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.BiConsumer;
 
-/** Writes Avro's object container files: the same records give the same bytes, since readers are told the length beforehand. Stateless. */
+/**
+ * Writes Avro object container files. The output is deterministic, because readers are given the file length in
+ * advance. Stateless.
+ */
 final class AvroFile {
     private static final ByteBuffer MAGIC = ByteBuffer.wrap(new byte[] {'O', 'b', 'j', 1});
 
     private AvroFile() {}
 
     /**
-     * A file with all records in one block.
+     * Returns a file with all records in one block.
      *
-     * @param header what stands beside the schema in the file's header
+     * @param header the metadata to store in the file header in addition to the schema
      */
     static <T> ByteBuffer of(
             String schema, Map<String, String> header, Collection<T> records, BiConsumer<AvroBytes, T> write) {
         Map<String, String> all = new TreeMap<>(header);
         all.put("avro.schema", schema);
-        all.put("avro.codec", "null"); // It may be left out, and there are readers that fail then.
+        all.put("avro.codec", "null"); // The codec is optional, but some readers fail without it.
         AvroBytes file = new AvroBytes().raw(MAGIC).texts(all);
         ByteBuffer marker = marker(all);
         file.raw(marker);
@@ -35,7 +38,7 @@ final class AvroFile {
         return file.finish();
     }
 
-    /** Sixteen bytes that stand between blocks. */
+    /** Returns the 16-byte sync marker that separates blocks. */
     private static ByteBuffer marker(Map<String, String> header) {
         UUID hash = UUID.nameUUIDFromBytes(header.toString().getBytes(StandardCharsets.UTF_8));
         return ByteBuffer.allocate(16)

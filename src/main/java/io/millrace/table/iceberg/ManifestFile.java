@@ -12,7 +12,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Writes manifests: which data files there are, and what is in their columns. Stateless. */
+/** Writes Iceberg manifests, which list data files and their column metrics. Stateless. */
 final class ManifestFile {
     static final int EXISTING = 0;
     static final int ADDED = 1;
@@ -20,7 +20,7 @@ final class ManifestFile {
     private static final int DATA = 0;
     private static final int POSITION_DELETES = 1;
 
-    /** Ids of fields are Iceberg's; readers go by them. */
+    /** The field IDs come from the Iceberg spec. Readers resolve fields by ID. */
     private static final String SCHEMA = """
             {"type":"record","name":"manifest_entry","fields":[\
             {"name":"status","type":"int","field-id":0},\
@@ -50,7 +50,7 @@ final class ManifestFile {
 
     private ManifestFile() {}
 
-    /** A map with numbers as keys is an array of pairs in Avro. */
+    /** A map with integer keys is encoded as an array of pairs in Avro. */
     private static String map(String name, int id, int keyId, String valueType) {
         String pair = "k" + keyId + "_v" + (keyId + 1);
         return "{\"name\":\"" + name + "\",\"field-id\":" + id + ",\"default\":null,\"type\":[\"null\","
@@ -59,10 +59,10 @@ final class ManifestFile {
                 + "},{\"name\":\"value\",\"type\":\"" + valueType + "\",\"field-id\":" + (keyId + 1) + "}]}}]},";
     }
 
-    /** @param location of the table */
+    /** @param location the table location */
     static ByteBuffer write(TableVersion table, ManifestPart part, String location) {
         List<TableFile> files = part.files(table);
-        // Of its own files, not of the table: the same manifest has the same bytes after the table has changed.
+        // Use the schema of the manifest's own files, so that its bytes stay the same when the table evolves.
         int schemaId = files.stream().mapToInt(TableFile::schemaId).max().orElse(TableVersion.FIRST_SCHEMA);
         ObjectNode schema = ColumnsJson.schema(table.columns(schemaId)).put("schema-id", schemaId);
         Map<String, String> header = Map.of(

@@ -4,7 +4,10 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntSupplier;
 
-/** Remembers how long manifests are, since lists have to say it and each would have to be written for that. Thread-safe because the map is concurrent. */
+/**
+ * Caches manifest lengths. Manifest lists must include them, and computing one requires serializing the manifest.
+ * Thread-safe because the map is concurrent.
+ */
 public final class ManifestLengths {
     private static final int REMEMBERED = 20_000;
 

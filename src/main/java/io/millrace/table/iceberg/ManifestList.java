@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Writes manifest lists: the manifests of one snapshot, which readers open next. Stateless. */
+/** Writes Iceberg manifest lists, which name the manifests of one snapshot. Stateless. */
 final class ManifestList {
     private static final String SCHEMA = """
             {"type":"record","name":"manifest_file","fields":[\
@@ -33,7 +33,7 @@ final class ManifestList {
 
     private ManifestList() {}
 
-    /** How long the manifests of a snapshot are, which the list has to say. */
+    /** Supplies the manifest lengths that the list must include. */
     @FunctionalInterface
     interface Lengths {
         long of(ManifestPart part);

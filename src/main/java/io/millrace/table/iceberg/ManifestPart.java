@@ -8,27 +8,28 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Which files one manifest names: those of some commits that are still there. Older commits share a manifest, so that a table with many has few.
- * Files only ever leave such a range, so their count says which are left, and a name stands for the same bytes for good. Immutable.
+ * Identifies a manifest: the remaining files of a range of commits. Older commits share a manifest to keep the number
+ * of manifests small. Files only ever leave a range, so their count determines which ones remain, and a name always
+ * maps to the same bytes. Immutable.
  *
- * @param fromSequence first commit
- * @param toSequence last commit
- * @param fileCount how many of their files are left
- * @param isNew whether these are the files that the commit of the snapshot itself has added: readers of what is new look for them
- * @param isDeletes whether they say which rows are deleted; such files have manifests of their own
+ * @param fromSequence the first commit
+ * @param toSequence the last commit
+ * @param fileCount the number of remaining files
+ * @param isNew whether the snapshot's own commit added these files; incremental readers look for them
+ * @param isDeletes whether these are delete files, which have separate manifests
  */
 record ManifestPart(long fromSequence, long toSequence, int fileCount, boolean isNew, boolean isDeletes) {
-    /** How many commits share a manifest, where that many are over. */
+    /** The numbers of commits that share a manifest, once all of them are in the past. */
     private static final long[] SHARES = {1 << 15, 1 << 10, 1 << 5, 1};
 
     private static final Pattern NAME =
             Pattern.compile("(new|old)-(deletes-)?(\\d{1,18})-(\\d{1,18})-(\\d{1,9})\\.avro");
 
-    /** The last to leave come first. */
+    /** Orders the files that were removed last first. */
     private static final Comparator<TableFile> BY_STAY =
             Comparator.comparingLong(file -> file.isCurrent() ? Long.MIN_VALUE : -file.removedSequence());
 
-    /** The manifests of a snapshot, the oldest files first. */
+    /** Returns the manifests of a snapshot, oldest files first. */
     static List<ManifestPart> of(TableVersion table, long sequence) {
         List<ManifestPart> parts = new ArrayList<>();
         add(parts, table, sequence, false);
@@ -53,7 +54,7 @@ record ManifestPart(long fromSequence, long toSequence, int fileCount, boolean i
         }
     }
 
-    /** The largest range with a commit that was over before the snapshot. */
+    /** Returns the largest range that contains the commit and ended before the snapshot. */
     private static ManifestPart range(long added, long sequence) {
         for (long share : SHARES) {
             long from = (added - 1) / share * share + 1;
@@ -64,7 +65,7 @@ record ManifestPart(long fromSequence, long toSequence, int fileCount, boolean i
         return new ManifestPart(added, added, 0, true, false);
     }
 
-    /** What a file name stands for; empty for any other file. */
+    /** Parses a manifest file name. Returns empty for any other file. */
     static Optional<ManifestPart> named(String name) {
         Matcher matcher = NAME.matcher(name);
         return matcher.matches()
@@ -82,7 +83,7 @@ record ManifestPart(long fromSequence, long toSequence, int fileCount, boolean i
                 + fileCount + ".avro";
     }
 
-    /** Its files, by their commits; fewer than it should have once they are forgotten. */
+    /** Returns the files in commit order. There are fewer than {@code fileCount} once some have expired. */
     List<TableFile> files(TableVersion table) {
         return table.files().stream()
                 .filter(file -> file.isDeletes() == isDeletes)

@@ -9,8 +9,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The metadata files of one table, made whenever they are asked for: what a name stands for never changes. Thread-safe
- * because it has no state of its own.
+ * Generates a table's metadata files on demand. The content under a name never changes. Thread-safe because it has no
+ * state of its own.
  */
 public final class MetadataFiles {
     private static final Pattern METADATA = Pattern.compile("(\\d{1,18})-(\\d{1,18})\\.metadata\\.json");
@@ -19,18 +19,21 @@ public final class MetadataFiles {
     private final String location;
     private final ManifestLengths lengths;
 
-    /** @param location what all addresses of the table begin with, without a slash at the end */
+    /** @param location the table location, without a trailing slash */
     public MetadataFiles(String location, ManifestLengths lengths) {
         this.location = location;
         this.lengths = lengths;
     }
 
-    /** What a reader gets who loads the table. */
+    /** Returns the table metadata for a load request. */
     public ObjectNode current(TableVersion table) {
         return TableMetadata.of(table, table.listed(), table.schemas().lastKey(), location);
     }
 
-    /** Address of the file with the same; that of a table without rows names its columns instead of the oldest snapshot. */
+    /**
+     * Returns the location of the current metadata file. For an empty table, the name has the schema ID in place of the
+     * oldest snapshot.
+     */
     public String currentAddress(TableVersion table) {
         List<TableSnapshot> listed = table.listed();
         long newest = listed.isEmpty() ? 0 : listed.get(listed.size() - 1).sequence();
@@ -43,7 +46,9 @@ public final class MetadataFiles {
         return "snap-" + sequence + ".avro";
     }
 
-    /** The bytes of a file in the table's folder for metadata; empty where there is none, or none any more. */
+    /**
+     * Returns the content of a file in the table's metadata directory, or empty if it does not exist or has expired.
+     */
     public Optional<ByteBuffer> read(TableVersion table, String name) {
         Matcher metadata = METADATA.matcher(name);
         if (metadata.matches()) {

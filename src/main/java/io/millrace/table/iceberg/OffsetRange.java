@@ -6,9 +6,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Records of one partition that a commit has brought into a table. Immutable.
+ * The offsets of one partition that a commit added to a table. Immutable.
  *
- * @param leaderEpoch of the last record that was read, and -1 where there was none: tells a log that was cut off and went on otherwise
+ * @param leaderEpoch the leader epoch of the last record read, or -1 if there was none; identifies a log that was
+ *     truncated and diverged
  */
 public record OffsetRange(int partition, long fromInclusive, long toExclusive, int leaderEpoch) {
     /** For each partition, the smallest range that covers all of the given ones. */

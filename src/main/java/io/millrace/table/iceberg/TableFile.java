@@ -6,15 +6,16 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A data file with the commits between which it is part of the table. Immutable.
+ * A data or delete file and the range of snapshots that contain it. Immutable.
  *
- * @param schemaId of the columns that the table had with it
+ * @param schemaId the ID of the table's schema when the file was added
  * @param ranges offsets that include all of its records; empty for delete files
- * @param reasons why records did not fit, each with their number; for files that hold such records
- * @param addedSequence of the first snapshot that has it
- * @param removedSequence of the first later one that has it no more; 0 while the table has it
- * @param order where its records come among those of other files, in tables with one row a key: files that take the place of others have theirs
- * @param deletes for a file that says which rows are none any more: how many of which data files
+ * @param reasons the number of records per rejection reason, for files of rejected records
+ * @param addedSequence the sequence number of the first snapshot that contains it
+ * @param removedSequence the sequence number of the snapshot that removed it; 0 while it is live
+ * @param order the file's rank in record order, for tables with one row per key; a merged file inherits it from the
+ *     files it replaces
+ * @param deletes for a delete file, the number of deleted rows per data file
  */
 public record TableFile(
         DataFile file,
@@ -42,7 +43,7 @@ public record TableFile(
         return rows.values().stream().mapToLong(Long::longValue).sum();
     }
 
-    /** Whether a snapshot has it. */
+    /** Returns whether the snapshot contains this file. */
     public boolean isIn(long sequence) {
         return addedSequence <= sequence && (removedSequence == 0 || removedSequence > sequence);
     }
@@ -55,7 +56,7 @@ public record TableFile(
         return new TableFile(file, schemaId, ranges, reasons, addedSequence, sequence, order, deletes);
     }
 
-    /** Whether it has no rows, but says which ones of others are deleted. */
+    /** Returns whether this is a delete file. */
     public boolean isDeletes() {
         return !deletes.isEmpty();
     }

@@ -10,19 +10,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Writes a table's metadata as Iceberg has it: the one JSON object that a reader begins with. Stateless. */
+/** Writes Iceberg table metadata, the JSON document that readers start from. Stateless. */
 final class TableMetadata {
     private static final int FORMAT_VERSION = 2;
-    /** What Iceberg says of a table that was never partitioned. */
+    /** Iceberg's {@code last-partition-id} for a table that was never partitioned. */
     private static final int NO_PARTITION_FIELD = 999;
 
     private TableMetadata() {}
 
     /**
-     * The object.
+     * Builds the metadata document.
      *
-     * @param snapshots those that readers may choose from, by their sequence
-     * @param firstSchema id of the columns that hold where there is no snapshot
+     * @param snapshots the snapshots available to readers, in sequence order
+     * @param firstSchema the schema ID to use if there is no snapshot
      */
     static ObjectNode of(TableVersion table, List<TableSnapshot> snapshots, int firstSchema, String location) {
         Optional<TableSnapshot> current =

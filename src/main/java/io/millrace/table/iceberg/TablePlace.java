@@ -1,13 +1,13 @@
 package io.millrace.table.iceberg;
 
-/** Where readers find the files of a table, below its location. Stateless. */
+/** The paths of a table's files under its location. Stateless. */
 public final class TablePlace {
     public static final String DATA = "data";
     public static final String METADATA = "metadata";
 
     private TablePlace() {}
 
-    /** The address of a data file, as manifests have it. */
+    /** Returns the full path of a data file, as written in manifests. */
     public static String ofData(String location, String name) {
         return location + "/" + DATA + "/" + name;
     }

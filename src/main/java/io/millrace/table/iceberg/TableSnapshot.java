@@ -3,12 +3,13 @@ package io.millrace.table.iceberg;
 import java.util.Map;
 
 /**
- * What a table held after one commit. Immutable.
+ * The state of a table after one commit. Immutable.
  *
- * @param sequence counts the commits of the table from 1 on; see {@link TableVersion#snapshotId}
- * @param operation Iceberg's word for what the commit did
- * @param schemaId of the columns that the table had
- * @param expiredMs when it was taken out of the metadata, and 0 before: who has found it still may read it for a while
+ * @param sequence the sequence number, starting at 1; see {@link TableVersion#snapshotId}
+ * @param operation the Iceberg operation of the commit
+ * @param schemaId the ID of the table's schema at the time
+ * @param expiredMs when it was removed from the metadata, or 0; readers that already loaded it can still read it for a
+ *     while
  */
 public record TableSnapshot(
         long sequence,
@@ -21,15 +22,15 @@ public record TableSnapshot(
         summary = Map.copyOf(summary);
     }
 
-    /** What a commit did, in Iceberg's words. */
+    /** The Iceberg snapshot operations. */
     public enum Operation {
-        /** New rows. */
+        /** Rows were added. */
         APPEND,
-        /** The same rows in other files. */
+        /** Files were rewritten without changing the rows. */
         REPLACE,
-        /** Fewer rows. */
+        /** Rows were removed. */
         DELETE,
-        /** Other rows. */
+        /** Rows were replaced. */
         OVERWRITE
     }
 

@@ -10,13 +10,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * All that is known of a table at one moment. Immutable.
+ * The complete state of a table at one point in time. Immutable.
  *
- * @param uuid stands for the table, whatever its name
- * @param createdMs when it was made
- * @param schemas the columns that the table has had, by the ids of schemas; the last one holds
- * @param snapshots by their sequence, those that have expired a while ago still among them
- * @param files by the sequence that added them
+ * @param uuid identifies the table independently of its name
+ * @param createdMs the creation time
+ * @param schemas all schemas that the table has had, by schema ID; the last one is current
+ * @param snapshots in sequence order, including recently expired ones
+ * @param files ordered by the sequence number that added them
  */
 public record TableVersion(
         String uuid,
@@ -24,7 +24,7 @@ public record TableVersion(
         SortedMap<Integer, TableColumns> schemas,
         List<TableSnapshot> snapshots,
         List<TableFile> files) {
-    /** The id of a table's first schema. */
+    /** The ID of a table's first schema. */
     public static final int FIRST_SCHEMA = 0;
 
     public TableVersion {
@@ -37,22 +37,22 @@ public record TableVersion(
         return columns(schemas.lastKey());
     }
 
-    /** The columns by the id of a schema, which a file or a snapshot names. */
+    /** Returns the schema with the ID that a file or snapshot refers to. */
     TableColumns columns(int schemaId) {
         return Objects.requireNonNull(schemas.get(schemaId), "unknown schema ID");
     }
 
-    /** The newest snapshot; empty for a table that never had a row. */
+    /** Returns the newest snapshot, or empty if the table never had a row. */
     public Optional<TableSnapshot> current() {
         return snapshots.isEmpty() ? Optional.empty() : Optional.of(snapshots.get(snapshots.size() - 1));
     }
 
-    /** The sequence of the newest snapshot; 0 for a table that never had one. */
+    /** Returns the sequence number of the newest snapshot, or 0 if there never was one. */
     public long newest() {
         return current().map(TableSnapshot::sequence).orElse(0L);
     }
 
-    /** Those that readers are told of. */
+    /** Returns the snapshots that are listed in the table metadata. */
     public List<TableSnapshot> listed() {
         return snapshots.stream().filter(snapshot -> !snapshot.isExpired()).toList();
     }
@@ -73,7 +73,7 @@ public record TableVersion(
                 .toList();
     }
 
-    /** The files that the table has now. */
+    /** Returns the table's live files. */
     public List<TableFile> currentFiles() {
         return files.stream().filter(TableFile::isCurrent).toList();
     }

@@ -17,8 +17,9 @@ import java.util.TreeMap;
 import java.util.function.LongConsumer;
 
 /**
- * Finds the rows that the records of a commit replace or delete. It scans the key blocks of all files in {@link TableFile#order}: a data file
- * gives a key a row, and a delete file, which directly follows its data file, takes it away. Stateless.
+ * Finds the rows that the records of a commit replace or delete. It scans the key blocks of all files in {@link
+ * TableFile#order}: a data file sets a key's row, and a delete file, which directly follows its data file, clears it.
+ * Stateless.
  */
 public final class RowDeletes {
     private RowDeletes() {}

@@ -1,6 +1,7 @@
 /**
- * Tables with one row for each key: finds the rows that newer records make obsolete, and says so in files of their own, which every engine reads.
- * Nothing is remembered for it but the keys' hashes at the end of each data file. Pure. May use table, table.iceberg, table.rows, parquet, parquet.read and common.
+ * Tables with one row per key. Finds the rows that newer records supersede and writes position delete files, which
+ * every engine supports. The only state needed is the key hashes at the end of each data file. Pure. May use table,
+ * table.iceberg, table.rows, parquet, parquet.read and common.
  */
 @NullMarked
 package io.millrace.table.latest;

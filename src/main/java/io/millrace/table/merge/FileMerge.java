@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** One data file with the rows of several, without those that were deleted. Confined to one merge. */
+/** Merges several data files into one, dropping deleted rows. Used for a single merge. */
 public final class FileMerge {
     /** A merged file, and the rows that were left out of it. */
     private record Input(TableFile file, BitSet skipped) {
@@ -36,7 +36,7 @@ public final class FileMerge {
         this.output = output;
     }
 
-    /** Says which rows of a file to leave out. */
+    /** Selects the rows of a file to drop. */
     @FunctionalInterface
     public interface SkippedRows {
         BitSet of(DataFile file) throws IOException;

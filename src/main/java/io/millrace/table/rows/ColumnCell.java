@@ -5,16 +5,19 @@ import io.millrace.schema.Cell;
 import io.millrace.table.Column;
 import java.util.List;
 
-/** A cell in front of the leaves of a data file. What a kind of column cannot take is a fault of ours. Confined to its file. */
+/**
+ * A {@link Cell} that writes to the leaf columns of a data file. A value of the wrong type indicates a bug. Confined to
+ * its file.
+ */
 abstract class ColumnCell implements Cell {
     private final Column column;
 
-    /** All leaves of the column, and what a missing value is for them. */
+    /** All leaves of the column, to which a null is written. */
     private final Leaf[] leaves;
 
     private final int missing;
 
-    /** @param missing the definition level of the column without a value */
+    /** @param missing the definition level of a null in this column */
     ColumnCell(Column column, List<Leaf> leaves, int missing) {
         this.column = column;
         this.leaves = leaves.toArray(Leaf[]::new);
@@ -24,7 +27,7 @@ abstract class ColumnCell implements Cell {
     @Override
     public void nothing(int level) {
         if (level == 0 && missing == 0) {
-            return; // So is every column at the top that nobody fills.
+            return; // An unwritten top-level column is null by default.
         }
         for (Leaf leaf : leaves) {
             leaf.nothing(level, missing);

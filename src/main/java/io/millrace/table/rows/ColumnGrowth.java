@@ -17,8 +17,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the columns for a shape, and makes those that a table lacks. A field fills the column that it always filled; where its type no
- * longer goes into that, it gets a second one beside it. Confined to one use: it has new ids to give.
+ * Maps a {@link Shape} to columns, and adds those that the table lacks. A field keeps its existing column. If its type
+ * is no longer compatible, it gets an additional column. Single-use, because it assigns new column IDs.
  */
 final class ColumnGrowth {
     private int lastColumnId;
@@ -27,13 +27,13 @@ final class ColumnGrowth {
         this.lastColumnId = lastColumnId;
     }
 
-    /** A table with all columns that were asked for, and where the values go. */
+    /** The evolved schema and the mapping of values to its columns. */
     record Grown(TableColumns table, Placement placement) {}
 
-    /** A column that takes the values, and where they go within it. */
+    /** A column that accepts the values, and their mapping within it. */
     private record Placed(Column column, Placement placement) {}
 
-    /** Columns for the fields of a record, at the top of the table. */
+    /** Maps the fields of a record to top-level columns. */
     static Grown withFields(TableColumns table, Fields fields) throws MisfitException {
         ColumnGrowth growth = new ColumnGrowth(table.lastColumnId());
         Neighbours top = new Neighbours(table.columns());
@@ -42,10 +42,10 @@ final class ColumnGrowth {
     }
 
     /**
-     * One column for all of a key, or for a value that is no record.
+     * Maps a whole key, or a value that is not a record, to a single column.
      *
-     * @param source what stands for it among the sources of columns
-     * @param place where a new column goes
+     * @param source its identifier among the column sources
+     * @param place the index at which a new column is inserted
      */
     static Grown withColumn(TableColumns table, String source, String name, Shape shape, int place)
             throws MisfitException {
@@ -86,7 +86,7 @@ final class ColumnGrowth {
         return count;
     }
 
-    /** Each field gets the column that stands for it best and takes its values; what finds none gets a new one. */
+    /** Assigns each field the best-matching compatible column, or a new one if there is none. */
     private List<Placement> place(Neighbours columns, Fields record) {
         List<Shape.Field> fields = record.fields();
         @Nullable Placement[] placements = new @Nullable Placement[fields.size()];
@@ -122,7 +122,7 @@ final class ColumnGrowth {
         return null;
     }
 
-    /** The column with a type that takes these values too; null when it can have none. */
+    /** Returns the column with its type widened to accept the shape, or null if that is not possible. */
     private @Nullable Placed fit(Column column, Shape shape) {
         if (shape instanceof Fields fields && column.type() instanceof Struct struct) {
             Neighbours parts = new Neighbours(struct.columns());

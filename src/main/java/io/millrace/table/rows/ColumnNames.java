@@ -7,13 +7,16 @@ import java.util.HashSet;
 import java.util.Locale;
 import java.util.Set;
 
-/** The names of columns beside each other: each once, whatever the letter case, since most engines ignore it. Confined to one use. */
+/**
+ * Assigns names to sibling columns. Names are unique ignoring case, because most engines are case-insensitive.
+ * Single-use.
+ */
 final class ColumnNames {
-    /** Iceberg's own columns. */
+    /** Iceberg's metadata columns. */
     private static final Set<String> RESERVED =
             Set.of("_file", "_pos", "_deleted", "_spec_id", "_partition", "_row_id", "_last_updated_sequence_number");
 
-    /** Characters of a name; properties in JSON can have any. */
+    /** The maximum name length. JSON property names can be arbitrarily long. */
     private static final int MAX_CHARS = 200;
 
     private final Set<String> taken = new HashSet<>(RESERVED);
@@ -22,7 +25,7 @@ final class ColumnNames {
         columns.forEach(column -> taken.add(lower(column.name())));
     }
 
-    /** Nothing gets this name from here on. */
+    /** Reserves a name. */
     void keepFree(String name) {
         taken.add(lower(name));
     }
@@ -31,7 +34,10 @@ final class ColumnNames {
         return name.toLowerCase(Locale.ROOT);
     }
 
-    /** A free name for a field: its own, or one that says the type, or has a number too. */
+    /**
+     * Returns an unused name for a field: its own name if possible, otherwise with a type suffix and, if needed, a
+     * number.
+     */
     String take(String field, Shape shape) {
         String plain = plain(field);
         if (taken.add(lower(plain))) {
@@ -45,7 +51,7 @@ final class ColumnNames {
         return name;
     }
 
-    /** What a column is called when its field has a new name: that, if it is free. */
+    /** Returns a column's name after its field was renamed: the new name if it is unused, otherwise the old one. */
     String rename(String column, String field) {
         String plain = plain(field);
         if (!taken.add(lower(plain))) {
@@ -55,7 +61,7 @@ final class ColumnNames {
         return plain;
     }
 
-    /** Iceberg joins the names of parts with dots, and some characters would break the lines that show them. */
+    /** Replaces dots, which Iceberg uses to join nested names, and characters that would break displayed output. */
     private static String plain(String name) {
         StringBuilder plain = new StringBuilder();
         name.codePoints()

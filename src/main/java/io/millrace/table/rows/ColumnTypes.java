@@ -6,11 +6,11 @@ import io.millrace.table.ColumnType.Decimal;
 import io.millrace.table.ColumnType.Plain;
 import java.util.Optional;
 
-/** Types of columns for values without parts, and which of them Iceberg lets a column change to. Stateless. */
+/** Maps primitive shapes to column types and applies Iceberg's type promotion rules. Stateless. */
 final class ColumnTypes {
     private ColumnTypes() {}
 
-    /** The type that such values need; only for shapes without parts. */
+    /** Returns the column type for a primitive or decimal shape. */
     static ColumnType of(Shape shape) {
         if (shape instanceof Shape.Decimal decimal) {
             return new Decimal(decimal.precision(), decimal.scale());
@@ -29,7 +29,7 @@ final class ColumnTypes {
         };
     }
 
-    /** The type of a column that holds what it held, and these values as well; empty where there is none. */
+    /** Returns the type that holds both the column's existing values and the new ones, if there is one. */
     static Optional<ColumnType> joined(ColumnType column, ColumnType value) {
         if (column.equals(value) || isPromotion(value, column)) {
             return Optional.of(column);

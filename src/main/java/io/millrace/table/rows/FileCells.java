@@ -14,20 +14,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Makes the cells in front of a data file. Confined to that file. */
+/** Creates the {@link Cell}s that write to a data file. Confined to that file. */
 final class FileCells {
-    /** Stands for a whole record, whose fields are columns. */
+    /** A placeholder for a whole record whose fields are top-level columns. */
     private static final Column ROW = Column.required(0, "row", new Struct(List.of()), "value");
 
     private final ParquetFile file;
     private final Map<Integer, Spot> spots = new HashMap<>();
 
     /**
-     * Where a column is in the file.
+     * A column's levels and leaves in the file.
      *
-     * @param missing the definition level without a value
-     * @param present that of a value, or of a part that is there
-     * @param repetition that of the lists around it
+     * @param missing the definition level of a null
+     * @param present the definition level of a non-null value
+     * @param repetition the repetition level of the enclosing lists
      */
     private record Spot(Column column, int missing, int present, int repetition, List<Leaf> leaves) {}
 
@@ -53,7 +53,7 @@ final class FileCells {
         return leaves;
     }
 
-    /** The cell for what was placed so; for a record at the top one whose fields are columns of the table. */
+    /** Returns the cell for a mapping. For a top-level record, the cell's fields are the table's columns. */
     Cell cell(Placement placement) {
         Cell[] parts = placement.parts().stream().map(this::cell).toArray(Cell[]::new);
         Spot spot = spots.get(placement.columnId());

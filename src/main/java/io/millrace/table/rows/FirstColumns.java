@@ -19,8 +19,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The columns of a table that has no rows yet, so that queries can be written before the first record: those of the schemas that are registered for the topic,
- * and text where there is none. Stateless.
+ * Derives the schema of an empty table, so that queries can be written before the first record arrives. Uses the
+ * schemas registered for the topic, or string columns if there are none. Stateless.
  */
 public final class FirstColumns {
     private static final RowSchemas NONE = tag -> Outcome.refused(
@@ -28,7 +28,7 @@ public final class FirstColumns {
 
     private FirstColumns() {}
 
-    /** What such a table is to have; the columns that it has where they are as good. */
+    /** Returns the expected schema, or the current one if the two are equivalent. */
     public static TableColumns expected(TableColumns now, Optional<ParsedSchema> key, Optional<ParsedSchema> value) {
         List<Column> wanted = grown(TableColumns.FIRST, key, value).columns();
         return withoutIds(wanted).equals(withoutIds(now.columns()))
@@ -36,13 +36,16 @@ public final class FirstColumns {
                 : grown(new TableColumns(TableColumns.FIRST.columns(), now.lastColumnId()), key, value);
     }
 
-    /** What the first records begin with: text was a guess, and they may be something else. */
+    /**
+     * Returns the schema that the first records start from. The string key and value columns are dropped, because they
+     * were a guess.
+     */
     public static TableColumns known(TableColumns expected) {
         return new TableColumns(
                 expected.columns().stream().filter(column -> !isGuess(column)).toList(), expected.lastColumnId());
     }
 
-    /** The columns of the first rows, with one for keys also where none of them has a key: people ask for it. */
+    /** Adds a key column to the schema of the first rows even if none of them has a key, because queries expect one. */
     public static TableColumns withKey(TableColumns first) {
         boolean hasKey =
                 first.columns().stream().anyMatch(column -> column.sources().contains("key"));
@@ -58,7 +61,7 @@ public final class FirstColumns {
         return grown(RowSide.values(NONE), grown(RowSide.keys(NONE), first, key), value);
     }
 
-    /** A schema that no table can have says so with the first record. */
+    /** A schema that cannot be mapped to columns is ignored here and reported with the first record. */
     private static TableColumns grown(RowSide side, TableColumns table, Optional<ParsedSchema> schema) {
         try {
             RowFormat format = schema.isEmpty()

@@ -8,14 +8,14 @@ import java.util.Arrays;
 import java.util.BitSet;
 
 /**
- * The hashes of keys at the end of a file, in front of its footer, where readers of Parquet do not look: 16 bytes for each row, then their count
- * and a mark. With them it is known which row a key has, and nothing else has to remember it. Confined to its user.
+ * A block of key hashes stored before a file's footer, where Parquet readers ignore it: 16 bytes per row, then the
+ * count and a magic number. It maps keys to rows without a separate index. Not thread-safe.
  */
 public final class KeyBlock {
     private static final int MARK = 0x4d4b4559;
     private static final int TRAILER_BYTES = 2 * Integer.BYTES;
     private static final int HASH_BYTES = 2 * Long.BYTES;
-    /** The footer's length and Parquet's own mark, at the very end. */
+    /** The footer length and the Parquet magic at the end of the file. */
     private static final int PARQUET_BYTES = 8;
 
     private static final int PIECE_BYTES = 256 << 10;
@@ -23,7 +23,7 @@ public final class KeyBlock {
     private long[] hashes = new long[32];
     private int size;
 
-    /** Takes the hashes in the order of rows; both halves are 0 for a row without a key. */
+    /** Receives the hashes in row order. Both halves are 0 for a row without a key. */
     @FunctionalInterface
     public interface Sink {
         void accept(long row, long high, long low);
@@ -37,7 +37,7 @@ public final class KeyBlock {
         hashes[size++] = low;
     }
 
-    /** What goes into the file; the block is empty afterwards. */
+    /** Returns the serialized block and clears it. */
     public ByteBuffer take() {
         ByteBuffer bytes = ByteBuffer.allocate(size * Long.BYTES + TRAILER_BYTES);
         for (int index = 0; index < size; index++) {
@@ -70,13 +70,13 @@ public final class KeyBlock {
         return block.take();
     }
 
-    /** Reads a part of one file. */
+    /** Reads a byte range of one file. */
     @FunctionalInterface
     private interface Source {
         ByteBuffer read(long position, int length) throws IOException;
     }
 
-    /** Hands over the block of a file. */
+    /** Reads a file's block and passes its hashes to the sink. */
     public static void read(DataFile data, FileParts parts, Sink sink) throws IOException {
         Source file = (position, length) -> parts.read(data.name(), position, length);
         long fileBytes = data.sizeBytes();
@@ -100,7 +100,7 @@ public final class KeyBlock {
         }
     }
 
-    /** From the end of the file that was read already, where it is in there. */
+    /** Reads a byte range, from the already loaded tail of the file if possible. */
     private static ByteBuffer part(Source file, ByteBuffer tail, long fileBytes, long position, int length)
             throws IOException {
         long tailStart = fileBytes - tail.limit();

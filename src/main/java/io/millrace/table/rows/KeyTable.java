@@ -3,8 +3,8 @@ package io.millrace.table.rows;
 import java.util.function.IntConsumer;
 
 /**
- * Keys by their hashes of 128 bits, with two numbers for each: 32 bytes a key, and none of them an object. Two keys that share a hash would
- * delete each other's rows, which nobody will live to see. Confined to its user.
+ * An open-addressing map from 128-bit key hashes to two longs. It uses 32 bytes per key and no per-key objects.
+ * Colliding keys would delete each other's rows, but the probability is negligible. Not thread-safe.
  */
 public final class KeyTable {
     private static final int LONGS = 4;
@@ -17,13 +17,13 @@ public final class KeyTable {
         return count;
     }
 
-    /** Where a key is; -1 when it is not there. Holds until the next key is added. */
+    /** Returns the key's slot, or -1 if it is absent. The slot is valid until the next key is added. */
     public int find(long high, long low) {
         int slot = place(slots, high, low);
         return isFree(slots, slot) ? -1 : slot;
     }
 
-    /** The same, and adds the key with both numbers when it is not there. */
+    /** Returns the key's slot. An absent key is added with both values set to {@code number}. */
     int findOrAdd(long high, long low, long number) {
         int slot = place(slots, high, low);
         if (!isFree(slots, slot)) {
@@ -41,7 +41,7 @@ public final class KeyTable {
         return slot;
     }
 
-    /** Hashes are never 0, so 0 is a free place. */
+    /** Hashes are never 0, so 0 marks a free slot. */
     private static boolean isFree(long[] slots, int slot) {
         return slots[slot] == 0 && slots[slot + 1] == 0;
     }
@@ -84,7 +84,7 @@ public final class KeyTable {
         return slots[slot + 1];
     }
 
-    /** The row that the key has last among the records at hand, or one of the words of {@link LatestRows}. */
+    /** Returns the key's last row among the current records, or one of the sentinel values of {@link LatestRows}. */
     public long own(int slot) {
         return slots[slot + 2];
     }
@@ -93,7 +93,7 @@ public final class KeyTable {
         slots[slot + 2] = number;
     }
 
-    /** What other files say of the key. */
+    /** Returns the key's state according to the other files. */
     public long other(int slot) {
         return slots[slot + 3];
     }

@@ -6,17 +6,17 @@ import java.security.NoSuchAlgorithmException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which row each key has last among the records of a translation, for tables with one row a key. Keys of different partitions are different
- * ones, as for compaction. Confined to the translation, and handed over with its result.
+ * Tracks the last row of each key within a translation, for tables with one row per key. As in log compaction, keys are
+ * scoped to their partition. Confined to the translation, and handed over with its result.
  */
 public final class LatestRows {
-    /** The key has no row, and had none before among these records. */
+    /** The key has had no row among these records. */
     public static final long NONE = -1;
 
-    /** The key has no row any more. */
+    /** The key's row was deleted. */
     public static final long GONE = -2;
 
-    /** So many keys are held in memory for one commit, at 32 bytes. */
+    /** The number of keys held in memory for one commit, at 32 bytes each. */
     public static final int ENOUGH_KEYS = 300_000;
 
     private final MessageDigest digest;
@@ -37,10 +37,10 @@ public final class LatestRows {
         digest.update(hash.clear().putInt(partition).flip());
         digest.update(key.duplicate());
         hash.clear().put(digest.digest()).flip();
-        return keys.findOrAdd(hash.getLong(), hash.getLong() | 1, NONE); // Never 0, which stands for no key.
+        return keys.findOrAdd(hash.getLong(), hash.getLong() | 1, NONE); // Never 0, which means no key.
     }
 
-    /** A record has become a row; without a key it stays for itself. */
+    /** Records a new row. A row without a key never replaces another one. */
     void row(int partition, @Nullable ByteBuffer key, int file, long row) {
         if (key == null) {
             block.add(0, 0);
@@ -51,7 +51,7 @@ public final class LatestRows {
         block.add(keys.high(slot), keys.low(slot));
     }
 
-    /** A record says that its key has no row, or no one that fits the table. */
+    /** Records that the key has no row, because of a tombstone or a rejected record. */
     void gone(int partition, @Nullable ByteBuffer key) {
         if (key != null) {
             int slot = slot(partition, key);
@@ -66,7 +66,7 @@ public final class LatestRows {
         keys.setOwn(slot, place);
     }
 
-    /** The list of keys for the file that ends. */
+    /** Returns the {@link KeyBlock} of the file being finished. */
     ByteBuffer takeBlock() {
         return block.take();
     }
@@ -79,7 +79,10 @@ public final class LatestRows {
         return keys;
     }
 
-    /** Rows that later records of the same translation have replaced; files by their places in its result. */
+    /**
+     * Returns the rows superseded by later records of the same translation. Files are identified by their index in its
+     * result.
+     */
     public Places obsolete() {
         return obsolete;
     }

@@ -6,7 +6,7 @@ import io.millrace.table.ColumnType.Plain;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** For values without parts. */
+/** The cell of a primitive column. */
 final class LeafCell extends ColumnCell {
     private final Leaf leaf;
     private final boolean isText;
@@ -32,7 +32,7 @@ final class LeafCell extends ColumnCell {
         leaf.put(level, value);
     }
 
-    /** Text that is no UTF-8 would make the whole file unreadable for some engines. */
+    /** Replaces invalid UTF-8 in strings, which would make the whole file unreadable for some engines. */
     @Override
     public void put(int level, byte[] value) {
         leaf.put(

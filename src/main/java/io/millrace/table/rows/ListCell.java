@@ -5,7 +5,7 @@ import io.millrace.schema.Cell;
 import io.millrace.table.Column;
 import java.util.List;
 
-/** For lists and maps. */
+/** The cell of a list or map column. */
 final class ListCell extends ColumnCell {
     private final Leaf[] leaves;
     private final int present;
@@ -15,7 +15,7 @@ final class ListCell extends ColumnCell {
 
     /**
      * @param present the definition level of the list itself
-     * @param key of a map; that of its elements for a list
+     * @param key the cell of a map's keys; for a list, the cell of its elements
      */
     ListCell(Column column, List<Leaf> leaves, int missing, int present, int elementLevel, Cell key, Cell element) {
         super(column, leaves, missing);

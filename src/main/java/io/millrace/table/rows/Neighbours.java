@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Columns beside each other while the fields of one record are given to them, each column to one field. Confined to one use. */
+/**
+ * A set of sibling columns while the fields of one record are matched to them, at most one field per column.
+ * Single-use.
+ */
 final class Neighbours {
     private static final String NUMBER = "number ";
 
@@ -24,7 +27,7 @@ final class Neighbours {
         this.columns = new ArrayList<>(present);
         this.names = new ColumnNames(present);
         if (present.containsAll(TableColumns.FIRST.columns())) {
-            names.keepFree(TableColumns.KEY); // Of the table itself, which may get its keys later.
+            names.keepFree(TableColumns.KEY); // At the top level, the key column may be added later.
         }
         for (int place = 0; place < present.size(); place++) {
             for (String source : present.get(place).sources()) {
@@ -33,7 +36,7 @@ final class Neighbours {
         }
     }
 
-    /** What makes a column the one of a field, the strongest first. */
+    /** The ways in which a column can match a field, strongest first. */
     enum Bond {
         NUMBER,
         PRESENT_NAME,
@@ -41,7 +44,7 @@ final class Neighbours {
         ALIAS
     }
 
-    /** The columns that may stand for a field, by their places. Several differ in their types. */
+    /** Returns the indexes of the columns that may match a field. Multiple candidates differ in type. */
     List<Integer> candidates(Shape.Field field, Bond bond) {
         List<Integer> found = new ArrayList<>();
         for (String source : sources(field, bond)) {
@@ -64,7 +67,9 @@ final class Neighbours {
         };
     }
 
-    /** Whether another field of the same message has the column: its name may have been taken over by this one. */
+    /**
+     * Returns whether the column belongs to another field of the same message, whose name this field may have reused.
+     */
     private static boolean belongsToOther(Column column, Shape.Field field) {
         if (field.number().isEmpty()) {
             return false;
@@ -77,7 +82,7 @@ final class Neighbours {
         return columns.get(place);
     }
 
-    /** Gives a column to a field, whose name it takes over when that is new. */
+    /** Assigns a column to a field, and renames the column if the field's name is new. */
     void fill(int place, Column column, Shape.Field field) {
         Set<String> sources = new LinkedHashSet<>(column.sources());
         sources.addAll(sources(field, Bond.NUMBER));
@@ -92,7 +97,7 @@ final class Neighbours {
         filled.add(place);
     }
 
-    /** A column for a field that has none, still without its type. */
+    /** Reserves the name of a new column for an unmatched field. */
     String nameOf(Shape.Field field) {
         return names.take(field.name(), field.shape());
     }

@@ -3,10 +3,11 @@ package io.millrace.table.rows;
 import java.util.List;
 
 /**
- * The column that a part of a shape fills. Ids never change their meaning, so it holds for all later states of the table too. Immutable.
+ * Maps a part of a shape to a column. Column IDs never change their meaning, so the mapping stays valid for all later
+ * schemas of the table. Immutable.
  *
- * @param columnId 0 for a record whose fields are columns of the table
- * @param parts of the fields, of the elements, or of keys and values
+ * @param columnId 0 for a record whose fields are top-level columns
+ * @param parts the mappings of the fields, of the elements, or of the keys and values
  */
 record Placement(int columnId, List<Placement> parts) {
     Placement {

@@ -2,7 +2,10 @@ package io.millrace.table.rows;
 
 import java.util.Arrays;
 
-/** Rows of files, each as one number: the file above, and the place within it below. Confined to its user. */
+/**
+ * A list of row positions, each packed into a long: the file index in the high bits and the row in the low bits. Not
+ * thread-safe.
+ */
 public final class Places {
     private static final int ROW_BITS = 40;
     private static final long ROW_MASK = (1L << ROW_BITS) - 1;

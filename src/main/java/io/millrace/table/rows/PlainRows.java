@@ -7,7 +7,7 @@ import io.millrace.schema.SchemaTag;
 import io.millrace.schema.Shape;
 import java.nio.ByteBuffer;
 
-/** Keys and values that no schema describes. */
+/** The row formats of keys and values without a schema. */
 enum PlainRows implements RowFormat {
     TEXT(Shape.Plain.TEXT),
     BYTES(Shape.Plain.BYTES);

@@ -4,14 +4,14 @@ import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 
-/** What bytes are where no schema says it. Stateless. */
+/** Detects whether schemaless bytes are text. Stateless. */
 final class PlainText {
     private static final byte ESCAPE = 0x1b;
     private static final String IN_TEXTS = "\t\n\r\f" + (char) ESCAPE;
 
     private PlainText() {}
 
-    /** UTF-8 without control characters but those of texts. */
+    /** Returns whether the bytes are UTF-8 with no control characters other than those common in text. */
     static boolean isText(byte[] bytes) {
         for (byte each : bytes) {
             if (each >= 0 && each < ' ' && IN_TEXTS.indexOf(each) < 0) {

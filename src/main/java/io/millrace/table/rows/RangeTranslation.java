@@ -14,20 +14,24 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The records of one range of a topic on their way into the files of one commit. Each partition comes whole, one behind the other, its
- * records in the order of their offsets; control records and aborted ones are left out by the caller. Memory does not grow with the
- * range. Confined to its user, who closes it on every path.
+ * Converts a range of a topic's records into the data files of one commit. The caller adds one partition at a time, in
+ * offset order, and omits control records and aborted records. Memory use does not grow with the range. Not
+ * thread-safe; the caller must always close it.
  */
 public interface RangeTranslation extends AutoCloseable {
 
-    /** Call before the first record if the table never had a row. Its columns are then only a guess, which the first record may overturn. */
+    /**
+     * Call before the first record if the table never had a row. Its schema is then only a guess, which the first
+     * record may replace.
+     */
     void beginEmptyTable();
 
     /**
-     * Adds a record. One that does not fit the table goes to the rejected ones.
+     * Adds a record. A record that cannot be converted goes to the table of rejected records.
      *
-     * @param key valid during the call, like the value and the headers
-     * @throws IOException a file cannot be written, or the registry does not answer: the translation is to be closed
+     * @param key valid only during the call, like the value and the headers
+     * @throws IOException if a file cannot be written or the schema registry is unavailable; the translation must then
+     *     be closed
      */
     void add(
             int partition,
@@ -41,29 +45,30 @@ public interface RangeTranslation extends AutoCloseable {
     /** Records in the table of rejected records that the records from this offset on cannot be read, instead of dropping them silently. */
     void addUnreadable(int partition, long offset, long timestampMs, String reason) throws IOException;
 
-    /** Bytes of the files so far, roughly: for whoever ends a commit by its size. */
+    /** Returns the approximate size of the files so far, so that the caller can limit the size of a commit. */
     long sizeBytes();
 
-    /** Whether the commit is to end because of what has to be kept in memory for it. */
+    /** Returns whether the commit must end because it has reached its memory limit. */
     boolean isFull();
 
-    /** Which row each key has last; empty for tables with all records. Complete once the translation is finished. */
+    /** Returns the last row of each key, or empty for append-only tables. Complete once the translation is finished. */
     Optional<LatestRows> latest();
 
     /** Completes the files. */
     Translated finish() throws IOException;
 
-    /** Gives up what was not finished; files that were begun are left behind without an owner. */
+    /** Aborts unfinished work. Partially written files are left as orphans. */
     @Override
     void close() throws IOException;
 
     /**
-     * What came of a range. Immutable.
+     * The result of a translation. Immutable.
      *
-     * @param columns those of the table from this commit on: the ones it had, and more where records brought new fields
-     * @param files with the rows: one, and one more for each time that a schema brought new columns or the file had too many; none without rows
-     * @param rejected with the records that did not fit, as {@link TableColumns#REJECTED} describes them; mostly none
-     * @param reasons why records did not fit, with how many of them: the first {@value RejectionReasons#MAX} reasons
+     * @param columns the table's schema as of this commit, including the columns added for new fields
+     * @param files the data files; a new one starts whenever columns are added or a file is full; empty if there are no
+     *     rows
+     * @param rejected the files of rejected records, with the schema {@link TableColumns#REJECTED}; usually empty
+     * @param reasons the record counts of the first {@value RejectionReasons#MAX} rejection reasons
      * @param schemas the registry schemas that were used; see {@link SourceSchemas}
      */
     record Translated(
@@ -79,7 +84,7 @@ public interface RangeTranslation extends AutoCloseable {
             reasons = Collections.unmodifiableMap(new LinkedHashMap<>(reasons));
         }
 
-        /** The same for a table that has more columns. */
+        /** Returns this result with a schema that has more columns. */
         public Translated with(TableColumns more) {
             return new Translated(more, files, rejected, reasons, schemas);
         }

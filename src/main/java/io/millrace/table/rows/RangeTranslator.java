@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Translates record by record: the columns that it needs first, then its row. */
+/** Translates one record at a time: first adds the columns that it needs, then writes its row. */
 public final class RangeTranslator implements RangeTranslation {
     private static final String TOO_FAR_AWAY =
             "The record timestamp is out of range for the table: it is more than 292,000 years from 1970,"
@@ -38,11 +38,12 @@ public final class RangeTranslator implements RangeTranslation {
     private @Nullable RejectedFile rejected;
 
     /**
-     * Begins a range.
+     * Starts a translation.
      *
-     * @param table the columns that the table has
-     * @param rejectedFiles where those for {@link TableColumns#REJECTED} go
-     * @param isLatest whether the table has one row for each key: then nulls are no rows, and it is noted which row a key has
+     * @param table the table's current schema
+     * @param rejectedFiles creates the files for {@link TableColumns#REJECTED}
+     * @param isLatest whether the table has one row per key; if so, tombstones produce no rows and each key's row is
+     *     tracked
      */
     public RangeTranslator(
             TableColumns table, NewFiles files, NewFiles rejectedFiles, RowSchemas schemas, boolean isLatest) {
@@ -54,7 +55,7 @@ public final class RangeTranslator implements RangeTranslation {
         this.values = RowSide.values(schemas);
     }
 
-    /** For a table with all records. */
+    /** Starts a translation for an append-only table. */
     public RangeTranslator(TableColumns table, NewFiles files, NewFiles rejectedFiles, RowSchemas schemas) {
         this(table, files, rejectedFiles, schemas, false);
     }
@@ -154,7 +155,7 @@ public final class RangeTranslator implements RangeTranslation {
         return payload;
     }
 
-    /** A file has the same columns from its first row to its last: new ones begin a new file. */
+    /** A file has a single schema, so new columns start a new file. */
     private RowFile fileOf(TableColumns columns) throws IOException {
         RowFile open = rows;
         if (open != null && !open.isFull() && open.takes(columns)) {

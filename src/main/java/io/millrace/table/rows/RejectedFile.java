@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A data file for records that do not fit. Confined to its translation, which finishes it or closes it. */
+/** Writes a data file of rejected records. Confined to its translation, which finishes or closes it. */
 final class RejectedFile implements AutoCloseable {
     private final ParquetFile file;
     private final List<Leaf> leaves;

@@ -19,9 +19,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A data file for rows of one state of the table's columns. Confined to its translation, which finishes it or closes it. */
+/**
+ * Writes a data file for one version of the table's schema. Confined to its translation, which finishes or closes it.
+ */
 final class RowFile implements AutoCloseable {
-    /** The definition levels of a header, and of one without a value. */
+    /** The definition level of a header whose value is null. */
     private static final int HEADER_LEVEL = 2;
 
     private TableColumns columns;
@@ -45,8 +47,11 @@ final class RowFile implements AutoCloseable {
         this.headerValues = file.leaf(TableColumns.HEADER_VALUE_ID);
     }
 
-    /** Whether rows of this state of the table can be added: names and sources may be others, but neither columns nor types. */
-    @SuppressWarnings("ReferenceEquality") // Most records change nothing.
+    /**
+     * Returns whether rows with this schema can be added. Names and sources may differ, but columns and types must
+     * match.
+     */
+    @SuppressWarnings("ReferenceEquality") // Most records do not change the schema.
     boolean takes(TableColumns wanted) {
         if (columns == wanted) {
             return true;
@@ -74,7 +79,7 @@ final class RowFile implements AutoCloseable {
         return new Column(column.id(), "", type, column.required(), List.of());
     }
 
-    /** Begins a row with what every record has. */
+    /** Starts a row with the columns that every record has. */
     void begin(int partition, long offset, long timestampMs, List<RecordHeader> headers) {
         partitions.put(0, (long) partition);
         offsets.put(0, offset);
@@ -91,7 +96,7 @@ final class RowFile implements AutoCloseable {
         }
     }
 
-    /** Where a key or a value of the row goes. */
+    /** Returns the cell that receives the row's key or value. */
     Cell cell(Placement placement) {
         Cell cell = known.get(placement);
         if (cell == null) {
@@ -121,7 +126,7 @@ final class RowFile implements AutoCloseable {
         return file.rowCount();
     }
 
-    /** Completes the file with some bytes that readers of Parquet do not see. */
+    /** Finishes the file, embedding extra bytes that Parquet readers ignore. */
     DataFile finish(ByteBuffer unseen) throws IOException {
         return file.finish(unseen);
     }

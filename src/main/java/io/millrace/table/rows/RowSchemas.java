@@ -6,21 +6,20 @@ import io.millrace.schema.SchemaTag;
 import java.io.IOException;
 import java.util.Optional;
 
-/**
- * Finds the schemas of records while they are translated. It may wait for the registry, and is asked once for each schema of a range.
- */
+/** Resolves record schemas during translation. May block on the schema registry. Called once per schema and range. */
 @FunctionalInterface
 public interface RowSchemas {
     /**
-     * The schema; a refusal when there is none, or one that cannot be read, whose sentence then stands beside the rejected records.
+     * Returns the schema, or an error if it is missing or cannot be parsed. The error message becomes the rejection
+     * reason.
      *
-     * @throws IOException the registry does not answer: the whole range is to be translated again later
+     * @throws IOException if the schema registry is unavailable; the whole range must be retried later
      */
     Outcome<ParsedSchema> find(SchemaTag tag) throws IOException;
 
     /**
-     * What describes keys or values that name no schema themselves; empty where they are text or bytes, and a refusal where the topic wants a schema for them
-     * that is not there.
+     * Returns the schema for keys or values that carry no schema ID. The result is empty if they are plain text or
+     * bytes, and an error if the topic's configured schema does not exist.
      */
     default Optional<Outcome<SchemaTag>> unnamed(boolean isKey) {
         return Optional.empty();

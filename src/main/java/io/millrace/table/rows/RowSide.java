@@ -29,12 +29,15 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The keys or the values of a range: which schema each has, and which columns it fills. Confined to its translation. */
+/**
+ * Translates either the keys or the values of a range: resolves the schema of each payload and maps it to columns.
+ * Confined to its translation.
+ */
 final class RowSide {
-    /** Ids of a registry are counted from 1 or from 100,001; what is above is bytes that begin with a zero. */
+    /** Registry IDs start at 1 or 100,001. A far larger ID is just a payload that starts with a zero byte. */
     private static final int MAX_SCHEMA_ID = 1 << 24;
 
-    /** Schemas that are remembered: bytes can look as if each had another one. */
+    /** Bounds the schema cache, because arbitrary payloads can each appear to have a different schema ID. */
     private static final int MAX_SCHEMAS = 10_000;
 
     private final String name;
@@ -64,10 +67,10 @@ final class RowSide {
         return new RowSide("value", WireFormat.VALUE_HEADER, "value", registry);
     }
 
-    /** A key or a value, and how it is read. */
+    /** A key or value and the format for reading it. */
     record Payload(RowFormat format, FramedPayload framed) {}
 
-    /** What a payload is; it throws a sentence when its schema cannot be had. */
+    /** Determines a payload's format. Throws {@link MisfitException} if its schema cannot be resolved. */
     Payload payload(ByteBuffer payload, List<RecordHeader> headers, TableColumns table)
             throws IOException, MisfitException {
         Optional<FramedPayload> framed = framed(payload, headers);
@@ -92,7 +95,7 @@ final class RowSide {
         return new Payload(plainFormat(payload, table), PlainRows.framed(payload));
     }
 
-    /** What names the payload's schema; empty when nothing does. */
+    /** Returns the payload with its schema ID, or empty if it has none. */
     Optional<FramedPayload> framed(ByteBuffer payload, List<RecordHeader> headers) {
         ByteBuffer tag = null;
         for (RecordHeader each : headers) {
@@ -117,7 +120,10 @@ final class RowSide {
         return known;
     }
 
-    /** Text goes to a column of bytes when there is one and none of text: then it is text by chance. */
+    /**
+     * Text is stored as binary if the table has a binary column and no string column, because it is then text only by
+     * coincidence.
+     */
     private PlainRows plainFormat(ByteBuffer payload, TableColumns table) {
         if (!PlainText.isText(PlainRows.bytes(payload))) {
             return PlainRows.BYTES;
@@ -164,7 +170,7 @@ final class RowSide {
                 table.lastColumnId());
     }
 
-    /** The table with columns for such payloads, where they were not looked for before. */
+    /** Returns the schema with the columns that the format needs. Each format is mapped only once. */
     TableColumns grow(TableColumns table, RowFormat format) throws MisfitException {
         if (placements.containsKey(format)) {
             return table;
@@ -195,7 +201,7 @@ final class RowSide {
                         isKey ? keyPlace(table) : table.columns().size());
     }
 
-    /** In front of the headers, as people look for it there. */
+    /** The key column goes before the headers column, where users expect it. */
     private static int keyPlace(TableColumns table) {
         int place = 0;
         while (!table.columns().get(place).name().equals(TableColumns.HEADERS)) {
@@ -204,13 +210,13 @@ final class RowSide {
         return place;
     }
 
-    /** Reads a payload into its columns, which {@link #grow} found before. */
+    /** Writes a payload to the columns that {@link #grow} mapped it to. */
     void read(Payload payload, RowFile file) throws MisfitException {
         Placement placement = Objects.requireNonNull(placements.get(payload.format()));
         payload.format().read(payload.framed(), file.cell(placement));
     }
 
-    /** The reason for a record to be rejected. */
+    /** Returns the rejection reason of a record. */
     String reason(Optional<FramedPayload> framed, MisfitException misfit) {
         String schema = framed.map(each -> " with schema " + each.tag()).orElse("");
         return "The " + name + schema + " cannot be converted to table columns: "

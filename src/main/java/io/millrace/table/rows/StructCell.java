@@ -5,7 +5,7 @@ import io.millrace.schema.Cell;
 import io.millrace.table.Column;
 import java.util.List;
 
-/** For values with fields. Columns that only other schemas fill have nothing here. */
+/** The cell of a struct column. Nested columns that only other schemas populate are written as null. */
 final class StructCell extends ColumnCell {
     private final Cell[] fields;
     private final Leaf[] unfilled;
