@@ -29,7 +29,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 
-/** Entry point of the fat jar: hands the command line to {@link CommandRunner}, with the way to start a node. */
+/** The entry point of the fat jar. Passes the command line and a broker factory to {@link CommandRunner}. */
 public final class Main {
     private Main() {}
 
@@ -40,8 +40,8 @@ public final class Main {
 
     private static RunningNode startNode(StartRequest request) {
         ReceivedObjects.filter(); // before anything can be received
-        NameLookups.repeatSoon(); // before any name is looked up
-        SocketMemory.share(); // before any socket is there
+        NameLookups.repeatSoon(); // before any DNS lookup
+        SocketMemory.share(); // before any socket is opened
         MisspeltVariables.remark(System.getenv()).ifPresent(Console.system()::note);
         try {
             return MillraceBroker.start(config(request), SystemClock.INSTANCE, Main::halt);
@@ -55,7 +55,7 @@ public final class Main {
         }
     }
 
-    /** Without a clean stop, which needs heap. The next start recovers as after a crash. */
+    /** Exits without a clean shutdown, which would need heap. The next startup recovers as after a crash. */
     private static void halt(String reason) {
         try {
             Console.system().note(reason);
@@ -75,7 +75,7 @@ public final class Main {
         }
     }
 
-    /** Machine size, then file, then environment, then profile, then command line: each stronger than the one before. */
+    /** In order of increasing precedence: machine size, file, environment, profile, command line. */
     private static BrokerConfig config(StartRequest request) throws ConfigException, IOException {
         ConfigSources sources = new ConfigSources();
         if (!request.dev()) {

@@ -12,8 +12,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * A node for tests: on free ports of this machine, with a folder of its own, and gone with all that it made when it is closed or
- * when this JVM ends, however it does.
+ * A broker for tests. It listens on free local ports and has its own temporary directory. The broker and its data are
+ * removed when it is closed or when this JVM exits for any reason.
  *
  * <pre>{@code
  * try (Millrace node = Millrace.start()) {
@@ -21,12 +21,13 @@ import org.jspecify.annotations.NullMarked;
  * }
  * }</pre>
  *
- * <p>It runs in a process of its own, and this class needs nothing but the JDK: the class path of the tests may hold any version of
- * kafka-clients, Netty or Vert.x. Any thread may use it; whoever started it restarts and closes it.
+ * <p>The broker runs in a separate process and this class depends only on the JDK, so the test class path may contain
+ * any version of kafka-clients, Netty or Vert.x. Any thread may use an instance, but only its creator should restart or
+ * close it.
  */
 @NullMarked
 public final class Millrace implements AutoCloseable {
-    /** What suits tests better than the defaults; each can be set otherwise. */
+    /** Defaults that suit tests. Each can be overridden. */
     private static final Map<String, String> DEFAULTS = Map.of(
             "listeners", "PLAINTEXT://127.0.0.1:0",
             "http.port", "0",
@@ -40,15 +41,15 @@ public final class Millrace implements AutoCloseable {
         this.process = process;
     }
 
-    /** Starts a node and returns once clients can use it. Topics appear when they are first used. */
+    /** Starts a broker and returns when it is ready for clients. Topics are created automatically on first use. */
     public static Millrace start() {
         return start(Map.of());
     }
 
     /**
-     * Starts a node with settings by their names in {@code millrace.properties}.
+     * Starts a broker with the given configs, named as in {@code millrace.properties}.
      *
-     * @throws IllegalStateException when it does not start, with what it logged
+     * @throws IllegalStateException if the broker fails to start; the message includes its log
      */
     public static Millrace start(Map<String, String> settings) {
         Map<String, String> all = new TreeMap<>(DEFAULTS);
@@ -56,12 +57,12 @@ public final class Millrace implements AutoCloseable {
         return new Millrace(NodeProcess.start(all));
     }
 
-    /** The {@code bootstrap.servers} of a Kafka client. */
+    /** Returns the {@code bootstrap.servers} value for Kafka clients. */
     public String bootstrapServers() {
         return process.address("kafka");
     }
 
-    /** Where the HTTP API and the console are, such as {@code http://127.0.0.1:40123}. */
+    /** Returns the base URL of the HTTP API and the console, such as {@code http://127.0.0.1:40123}. */
     public String httpUrl() {
         return "http://" + process.address("http");
     }
@@ -102,17 +103,17 @@ public final class Millrace implements AutoCloseable {
         }
     }
 
-    /** Stops the node cleanly and starts it again at the same addresses, with the topics and records that it had. */
+    /** Shuts the broker down cleanly and restarts it on the same addresses, keeping its topics and records. */
     public void restart() {
         process.restart();
     }
 
-    /** What the node logged so far, its last lines if that is much. */
+    /** Returns the broker's log so far, or only its tail if it is long. */
     public String log() {
         return process.log();
     }
 
-    /** Ends the node and removes its folder. */
+    /** Stops the broker and deletes its directory. */
     @Override
     public void close() {
         process.close();

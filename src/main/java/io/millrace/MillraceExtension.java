@@ -13,17 +13,18 @@ import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
 /**
- * Hands a {@link Millrace} node to tests of JUnit 5.
+ * A JUnit 5 extension that provides a {@link Millrace} broker to tests.
  *
  * <pre>{@code
- * @ExtendWith(MillraceExtension.class) // one node for all tests of the class
+ * @ExtendWith(MillraceExtension.class) // one broker for all tests of the class
  * class OrdersTest {
  *     @Test
  *     void ordersArrive(Millrace node) {}
  * }
  * }</pre>
  *
- * <p>With settings and topics it is a field: a static one gives all tests of the class one node, another gives each test its own.
+ * <p>To set configs or create topics, register the extension as a field. A static field shares one broker among all
+ * tests of the class; an instance field starts a broker for each test.
  *
  * <pre>{@code
  * @RegisterExtension
@@ -37,7 +38,7 @@ public final class MillraceExtension
     private final Map<String, Integer> topics = new LinkedHashMap<>();
     private volatile @Nullable Millrace latest;
 
-    /** Starts the node with a setting of {@code millrace.properties}. */
+    /** Sets a broker config, named as in {@code millrace.properties}. */
     public MillraceExtension set(String key, String value) {
         settings.put(key, value);
         return this;
@@ -49,7 +50,7 @@ public final class MillraceExtension
         return this;
     }
 
-    /** The node of the tests that run now. */
+    /** Returns the broker of the currently running tests. */
     public Millrace node() {
         Millrace node = latest;
         if (node == null) {
@@ -60,7 +61,7 @@ public final class MillraceExtension
         return node;
     }
 
-    /** The {@code bootstrap.servers} of a Kafka client. */
+    /** Returns the {@code bootstrap.servers} value for Kafka clients. */
     public String bootstrapServers() {
         return node().bootstrapServers();
     }
@@ -85,7 +86,10 @@ public final class MillraceExtension
         endIfStartedFor(context);
     }
 
-    /** A store shows what its parents have: a test finds the node of its class, and a nested class that of the outer one. */
+    /**
+     * A store inherits its parents' values, so a test finds its class's broker, and a nested class finds the outer
+     * class's.
+     */
     private void startUnlessThere(ExtensionContext context) {
         if (store(context).get(this) == null) {
             Millrace node = Millrace.start(settings);
@@ -96,7 +100,7 @@ public final class MillraceExtension
     }
 
     private void endIfStartedFor(ExtensionContext context) {
-        Object own = store(context).remove(this); // Not what a parent has.
+        Object own = store(context).remove(this); // Ignores values inherited from a parent.
         if (own instanceof Millrace node) {
             latest = null;
             node.close();

@@ -22,10 +22,12 @@ import java.util.jar.JarFile;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The jar that the nodes of tests run. It is packed into the one that this class is in and is unpacked once, to the user's cache.
+ * The jar that test brokers run. It is embedded in the jar that contains this class, and is extracted once to the
+ * user's cache.
  *
- * <p>The second node that starts with it writes an archive of its classes when it ends, which saves the later ones a third of their
- * start. Whoever starts one node only, as on a new machine for each build, does not pay for that. Immutable.
+ * <p>The second broker started from it writes a CDS archive on exit, which cuts the startup time of later brokers by a
+ * third. A run that starts only one broker, such as a build on a fresh machine, does not pay for the archive.
+ * Immutable.
  */
 @NullMarked
 final class NodeJar {
@@ -41,7 +43,10 @@ final class NodeJar {
         this.isCached = isCached;
     }
 
-    /** Finds the jar in the cache or puts it there; where that cannot be written, into the folder of the node. */
+    /**
+     * Finds the jar in the cache or extracts it there. Falls back to the broker's directory if the cache is not
+     * writable.
+     */
     static NodeJar find(Path home) throws IOException {
         URL packed = NodeJar.class.getResource(PACKED);
         if (packed == null || !packed.getProtocol().equals("jar")) {
@@ -72,7 +77,7 @@ final class NodeJar {
         return caches.resolve("millrace");
     }
 
-    /** The checksum that the jar around it has of it, which costs no reading. */
+    /** Returns the checksum from the enclosing jar's entry, which avoids reading the content. */
     private static String fingerprint(URL packed) throws IOException {
         var connection = (JarURLConnection) packed.openConnection();
         connection.setUseCaches(false);
@@ -86,12 +91,12 @@ final class NodeJar {
         try (InputStream content = packed.openStream();
                 FileOutputStream file = new FileOutputStream(target.toFile())) {
             content.transferTo(file);
-            file.getFD().sync(); // Before it gets its name, by which later runs take it for whole.
+            file.getFD().sync(); // Before the rename, after which later runs assume it is complete.
         }
         return target;
     }
 
-    /** Those of other versions; a node that still runs one keeps it open. */
+    /** Removes the jars of other versions. A broker that still runs one keeps it open. */
     private static void removeUnused(Path cache) throws IOException {
         Instant limit = Instant.now().minus(KEPT_UNUSED);
         try (DirectoryStream<Path> files = Files.newDirectoryStream(cache, "test-*")) {
@@ -103,7 +108,7 @@ final class NodeJar {
         }
     }
 
-    /** The options of the JVM that runs it. */
+    /** Returns the JVM options for running the jar. */
     List<String> options() {
         List<String> options = new ArrayList<>();
         if (isCached) {
@@ -122,7 +127,7 @@ final class NodeJar {
         return STARTED_BEFORE.getAndSet(true) ? Optional.of("-XX:ArchiveClassesAtExit=" + archive) : Optional.empty();
     }
 
-    /** The JVM writes the beginning of an archive last. */
+    /** The JVM writes the archive header last. */
     private static boolean isWhole(Path archive) {
         try (DataInputStream content = new DataInputStream(Files.newInputStream(archive))) {
             return content.readInt() != 0;

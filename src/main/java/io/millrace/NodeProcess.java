@@ -18,15 +18,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The process and the folder of a node that a test started. The process ends by itself, and removes the folder, once its standard
- * input ends, as it does with this JVM. Any thread may ask it; whoever started it restarts and closes it.
+ * The process and directory of a test broker. The process exits and deletes the directory when its standard input
+ * closes, which happens when this JVM exits. Any thread may query it, but only its creator should restart or close it.
  */
 @NullMarked
 final class NodeProcess {
     private static final int END_PATIENCE_SECONDS = 60;
     private static final int POLL_INTERVAL_MS = 5;
     private static final int START_POLLS =
-            2 * 60 * 1000 / POLL_INTERVAL_MS; // Two minutes, and more where the machine is slow.
+            2 * 60 * 1000 / POLL_INTERVAL_MS; // Two minutes, or longer on a slow machine.
     private static final int LOG_LIMIT_BYTES = 64 << 10;
 
     private final Path home;
@@ -65,7 +65,7 @@ final class NodeProcess {
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(
                 List.of("-Xmx256m", "-XX:MaxDirectMemorySize=128m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
-        command.addAll(List.of("-XX:-UsePerfData", "-Djava.io.tmpdir=" + home)); // So that nothing is left elsewhere.
+        command.addAll(List.of("-XX:-UsePerfData", "-Djava.io.tmpdir=" + home)); // Leave no files elsewhere.
         command.addAll(jar.options());
         command.addAll(List.of("start", "--on-leash", home.toString()));
         settings.forEach((key, value) -> command.addAll(List.of("--set", key + "=" + value)));
@@ -74,12 +74,15 @@ final class NodeProcess {
                 .redirectOutput(home.resolve("ready").toFile())
                 .redirectError(
                         ProcessBuilder.Redirect.appendTo(home.resolve("log").toFile()));
-        // They would be for a node that this machine runs otherwise.
+        // These variables are meant for other brokers on this machine.
         builder.environment().keySet().removeIf(name -> name.startsWith("MILLRACE_"));
         return builder.start();
     }
 
-    /** Standard output has one line, which says where the node is; the log has the reason when it does not come. */
+    /**
+     * Waits for the ready line, which is the only standard output and lists the addresses. If it never appears, the log
+     * has the reason.
+     */
     private String awaitReady() throws IOException, InterruptedException {
         try {
             String line = "";
@@ -100,7 +103,7 @@ final class NodeProcess {
         }
     }
 
-    /** The host and port at which a protocol is served; several with commas between them. */
+    /** Returns the host and port that serve a protocol, comma-separated if there are several. */
     String address(String protocol) {
         Matcher addresses = Pattern.compile("\\b" + protocol + " ([^ ,]+:\\d+)").matcher(ready);
         String all = String.join(
@@ -115,7 +118,7 @@ final class NodeProcess {
         settings.computeIfPresent("listeners", (key, value) -> pinned(value, "kafka"));
         settings.computeIfPresent("http.port", (key, value) -> value.equals("0") ? port("http") : value);
         try {
-            // A signal alone: Process.destroy would also end the input, and with it the folder.
+            // Send only the signal. Process.destroy would also close standard input, which deletes the directory.
             process.toHandle().destroy();
             process.waitFor();
             process = launch();

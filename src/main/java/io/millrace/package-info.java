@@ -1,6 +1,4 @@
-/**
- * The front door: {@link io.millrace.Main}, the entry point of the jar.
- */
+/** Contains {@link io.millrace.Main}, the entry point of the jar, and the broker fixture for tests. */
 @NullMarked
 package io.millrace;
 

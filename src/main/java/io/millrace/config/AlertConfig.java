@@ -4,11 +4,11 @@ import io.millrace.common.Secret;
 import java.util.List;
 
 /**
- * Settings of alerts, typed. Immutable.
+ * Typed alert configs. Immutable.
  *
- * @param afterMs how long a node may be away before it is worth an alert
- * @param webhook address to post to; empty for none
- * @param mailServer address with scheme, port and login; empty for none
+ * @param afterMs how long a broker may be down before an alert is raised
+ * @param webhook the URL to post to; empty for none
+ * @param mailServer the mail server URL, with scheme, port and credentials; empty for none
  */
 public record AlertConfig(
         long afterMs, List<String> muted, Secret webhook, Secret mailServer, String mailFrom, List<String> mailTo) {

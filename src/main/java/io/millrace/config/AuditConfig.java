@@ -9,15 +9,15 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Settings of the audit trail, typed. Immutable.
+ * Typed audit log configs. Immutable.
  *
- * @param toTopic whether events go to the internal topic
- * @param file where events go to as lines; empty for none
- * @param maxFileBytes after which a file makes way for the next
- * @param maxFiles kept beside the one that is written to
- * @param events kinds that are kept, in lower case
- * @param excluded principals of whom only refusals are kept
- * @param required whether nothing may be changed that cannot be kept
+ * @param toTopic whether events are written to the internal topic
+ * @param file the file to write events to, one per line; empty for none
+ * @param maxFileBytes the size at which the file is rotated
+ * @param maxFiles the number of rotated files kept in addition to the active one
+ * @param events the event types to record, in lowercase
+ * @param excluded principals for which only denials are recorded
+ * @param required whether a change is rejected if it cannot be audited
  */
 public record AuditConfig(
         boolean toTopic,

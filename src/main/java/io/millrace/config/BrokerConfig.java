@@ -16,8 +16,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Settings of this node: file, environment and command line merged, and what was changed at run time on top. Immutable;
- * a change at run time makes a new one.
+ * The broker configuration: the file, environment and command line merged, with dynamic configs on top. Immutable; a
+ * dynamic update creates a new instance.
  */
 public final class BrokerConfig {
     private static final BrokerConfig DEFAULTS = new BrokerConfig(ConfigLayers.NONE);
@@ -31,21 +31,24 @@ public final class BrokerConfig {
                 new ConfigValues(ConfigTable.BROKER, key -> layers.broker(key).value());
     }
 
-    /** Every default: one standalone node. */
+    /** Returns the default configuration, which describes a standalone broker. */
     public static BrokerConfig defaults() {
         return DEFAULTS;
     }
 
-    /** This config with one more start-up value, for tests; its type is checked when read, its bounds are not. */
+    /**
+     * Returns a copy with one more static value, for tests. The type is checked when the value is read; the bounds are
+     * not checked.
+     */
     public BrokerConfig with(String key, String value) {
         return new BrokerConfig(layers.withFixed(key, value));
     }
 
     /**
-     * This config under what was changed at run time.
+     * Returns a copy with the given dynamic configs applied.
      *
-     * @param clusterDefaults for all nodes
-     * @param nodeOverrides for this node; stronger
+     * @param clusterDefaults the cluster-wide defaults
+     * @param nodeOverrides the per-broker overrides, which take precedence
      */
     public BrokerConfig withDynamic(Map<String, String> clusterDefaults, Map<String, String> nodeOverrides) {
         return new BrokerConfig(new ConfigLayers(layers.fixed(), clusterDefaults, nodeOverrides));
@@ -59,13 +62,16 @@ public final class BrokerConfig {
         return values;
     }
 
-    /** Every listed key with its value and where it comes from, in the order of the table; then those that were set for single ports. */
+    /**
+     * Returns every listed key with its value and source, in table order, followed by the per-listener configs that are
+     * set.
+     */
     public List<ConfigValue> describe() {
         Stream<ConfigKey> ofNode = ConfigTable.BROKER.keys().stream().filter(key -> !key.hidden());
         return Stream.concat(ofNode, layers.ofPorts()).map(layers::broker).toList();
     }
 
-    /** Keys of a Kafka broker that have no effect here or another name, as Kafka would describe them. */
+    /** Describes, as Kafka would, the Kafka broker configs that are ignored or have a different name here. */
     public List<ConfigValue> describeKafka() {
         Stream<ConfigValue> synonyms = KafkaSynonyms.names().stream().map(synonym -> {
             ConfigKey meant =
@@ -77,17 +83,17 @@ public final class BrokerConfig {
                 .toList();
     }
 
-    /** A line for the log about keys of a Kafka broker that were given and have no effect here; empty when there are none. */
+    /** Returns a log message about Kafka broker configs that are set but ignored, or empty if there are none. */
     public Optional<String> withoutEffect() {
         return new KafkaSettings(layers.fixed()).line();
     }
 
-    /** A line for the log about values that end in what was meant as a comment; empty when there are none. */
+    /** Returns a log message about values that appear to end in a comment, or empty if there are none. */
     public Optional<String> trailingComments() {
         return TrailingComments.remark(layers.fixed());
     }
 
-    /** What is wrong between keys that are each right on their own, as a sentence; empty when nothing is. */
+    /** Returns an error message if individually valid configs conflict, otherwise empty. */
     Optional<String> complaint() {
         if (values.list("log.dirs").isEmpty() || values.list("log.dirs").contains("")) {
             return Optional.of(
@@ -102,27 +108,27 @@ public final class BrokerConfig {
         return values.text("listener.security.protocol.map").orElse("");
     }
 
-    /** What a listener speaks. */
+    /** Returns the security protocol of a listener. */
     public SecurityProtocol protocol(Listener listener) {
         return ProtocolMap.of(protocolMap()).of(listener);
     }
 
-    /** The settings as one listener has them. */
+    /** Returns the effective configs of one listener. */
     public PortConfig of(Listener listener) {
         return new PortConfig(this, PortKeys.prefix(listener.name()));
     }
 
-    /** Whether rules say who may do what. */
+    /** Whether ACLs are enforced. */
     public boolean accessControlled() {
         return !values.text("authorizer.class.name").orElse("").isBlank();
     }
 
-    /** Principals who may do everything. */
+    /** Principals that are allowed every operation. */
     public List<String> superUsers() {
         return AccessKeys.principals(values.text("super.users").orElse(""));
     }
 
-    /** Whether everybody may do everything with what no rule is about. */
+    /** Whether a resource without ACLs is accessible to everyone. */
     public boolean openWithoutRules() {
         return values.flag("allow.everyone.if.no.acl.found");
     }
@@ -136,7 +142,7 @@ public final class BrokerConfig {
         return Listener.parseAll(values.list("listeners"));
     }
 
-    /** Addresses to tell to clients; empty means: the one on which each client reached this node. */
+    /** Addresses advertised to clients. If empty, each client is given the address that it connected to. */
     public List<Listener> advertisedListeners() {
         return Listener.parseAll(values.list("advertised.listeners"));
     }
@@ -147,7 +153,7 @@ public final class BrokerConfig {
                 .toList();
     }
 
-    /** Where a Kafka that is taken over kept its metadata log; empty: in one of {@link #logDirs}. */
+    /** The metadata log directory of an imported Kafka installation. If empty, it is one of {@link #logDirs}. */
     public Optional<Path> metadataLogDir() {
         return values.text("metadata.log.dir").filter(path -> !path.isBlank()).map(path -> Path.of(path.trim()));
     }
@@ -185,7 +191,7 @@ public final class BrokerConfig {
         return values.integer("num.partitions");
     }
 
-    /** What somebody has set for a number; empty where it is the default. */
+    /** Returns the value of an integer config if it is set explicitly, or empty if the default applies. */
     public OptionalInt explicit(String name) {
         ConfigSource source =
                 layers.broker(ConfigTable.BROKER.find(name).orElseThrow()).source();
@@ -196,39 +202,39 @@ public final class BrokerConfig {
         return values.integer("default.replication.factor");
     }
 
-    /** Whether consumers are sent to a replica in their own rack. */
+    /** Whether consumers are directed to a replica in their own rack. */
     public boolean readsFromRack() {
         return values.text("replica.selector.class")
                 .filter(NodeKeys.RACK_AWARE::equals)
                 .isPresent();
     }
 
-    /** Port for followers; 0 for any that is free. */
+    /** The port that followers connect to; 0 selects any free port. */
     public int replicationPort() {
         return values.integer("replication.port");
     }
 
-    /** Time without catching up after which a follower is not in sync any more. */
+    /** How long a follower may fail to catch up before it is removed from the ISR. */
     public long replicaLagTimeMaxMs() {
         return values.number("replica.lag.time.max.ms");
     }
 
-    /** Instances of the Kafka server verticle. */
+    /** The number of Kafka server verticle instances. */
     public int networkInstances() {
         return values.integer("num.network.threads");
     }
 
-    /** Verticle instances that own partitions. */
+    /** The number of verticle instances that own partitions. */
     public int partitionInstances() {
         return values.integer("partition.instances");
     }
 
-    /** Whether somebody has said that ports without a login are meant to be reached from other machines. */
+    /** Whether the operator has confirmed that unauthenticated ports are meant to be reachable from other hosts. */
     public boolean isOpenAcknowledged() {
         return values.flag("security.open.acknowledged");
     }
 
-    /** Where this node keeps the keys and the login that it has made for itself; empty when it has made none. */
+    /** The directory of the keys and credentials that this broker generated; empty if it generated none. */
     public Optional<Path> secretsDir() {
         return values.text("security.secrets.dir").map(Path::of);
     }
@@ -241,7 +247,7 @@ public final class BrokerConfig {
         return values.integer("max.incremental.fetch.session.cache.slots");
     }
 
-    /** Most partitions in one answer to DescribeTopicPartitions. */
+    /** The maximum number of partitions in one DescribeTopicPartitions response. */
     public int maxRequestPartitionSizeLimit() {
         return values.integer("max.request.partition.size.limit");
     }
@@ -250,27 +256,27 @@ public final class BrokerConfig {
         return values.integer("producer.id.expiration.ms");
     }
 
-    /** Bytes a second to throttled replicas that are out of sync. */
+    /** The rate limit, in bytes per second, for sending to throttled out-of-sync replicas. */
     public long leaderReplicationThrottledRate() {
         return values.number("leader.replication.throttled.rate");
     }
 
-    /** Bytes a second of throttled replicas of this node that are out of sync. */
+    /** The rate limit, in bytes per second, for fetching by this broker's throttled out-of-sync replicas. */
     public long followerReplicationThrottledRate() {
         return values.number("follower.replication.throttled.rate");
     }
 
-    /** Bytes a second of replicas that move between log directories. */
+    /** The rate limit, in bytes per second, for moving replicas between log directories. */
     public long replicaAlterLogDirsIoMaxBytesPerSecond() {
         return values.number("replica.alter.log.dirs.io.max.bytes.per.second");
     }
 
-    /** Whether the nodes of the cluster share the quotas of clients. */
+    /** Whether client quotas are shared across the cluster rather than applied per broker. */
     public boolean quotasOfCluster() {
         return values.text("quota.scope").filter("cluster"::equals).isPresent();
     }
 
-    /** Room that producers leave free on each disk; 0 for none. */
+    /** The disk space that produce requests must leave free on each disk; 0 for none. */
     public long diskMinFreeBytes() {
         return values.number("disk.min.free.bytes");
     }
@@ -279,7 +285,7 @@ public final class BrokerConfig {
         return values.integer("num.recovery.threads.per.data.dir");
     }
 
-    /** The nodes of this one's cluster, and the ways between them. */
+    /** Cluster membership and inter-broker communication configs. */
     public ClusterConfig cluster() {
         return ClusterConfig.of(values, new PortConfig(this, "cluster.tls."));
     }
@@ -291,12 +297,12 @@ public final class BrokerConfig {
                 .collect(Collectors.toMap(use -> use, use -> values.number(use.setting())));
     }
 
-    /** What connections of clients may take. */
+    /** Client connection limits. */
     public ConnectionConfig connections() {
         return ConnectionConfig.of(values);
     }
 
-    /** Work on logs that goes on beside clients. */
+    /** Configs for background log maintenance. */
     public HousekeepingConfig housekeeping() {
         return HousekeepingConfig.of(values);
     }
@@ -305,39 +311,36 @@ public final class BrokerConfig {
         return RemoteStoreConfig.isOn(values);
     }
 
-    /** A line for the log if tiered storage is enabled without a bucket. */
+    /** Returns a log message if tiered storage is enabled without a bucket. */
     public Optional<String> remoteStoreWarning() {
         return RemoteStoreConfig.warning(values);
     }
 
-    /** Where old segments of topics go; empty where there is no tiered storage. */
+    /** Remote storage configs; empty if tiered storage is disabled. */
     public Optional<RemoteStoreConfig> remoteStore() {
         return RemoteStoreConfig.of(values);
     }
 
-    /** Everything about delegation tokens. */
     public DelegationTokenConfig delegationTokens() {
         return DelegationTokenConfig.of(values);
     }
 
-    /** Everything about the HTTP server. */
     public HttpConfig http() {
         return HttpConfig.of(values, new PortConfig(this, PortKeys.HTTP));
     }
 
-    /** Where it is kept who did what. */
     public AuditConfig audit() {
         return AuditConfig.of(values, logDirs());
     }
 
-    /** Where settings of links to other clusters are that only this node knows. */
+    /** The directory of mirror link configs that are local to this broker. */
     public Optional<Path> mirrorSettingsDirectory() {
         return values.text("mirror.settings.dir")
                 .filter(text -> !text.isBlank())
                 .map(Path::of);
     }
 
-    /** When there are alerts, and who hears of them. */
+    /** The consoles of other clusters, as {@code NAME=URL} pairs. */
     public List<String> otherConsoles() {
         return values.texts("console.clusters");
     }
@@ -346,27 +349,29 @@ public final class BrokerConfig {
         return AlertConfig.of(values);
     }
 
-    /** Everything about consumer groups. */
+    /** Consumer group configs. */
     public GroupConfig groups() {
         return GroupConfig.of(values);
     }
 
-    /** Everything about share groups, but for what each may have of its own. */
+    /** Broker-wide share group configs, excluding those that a group can override. */
     public ShareCoordinatorConfig shares() {
         return ShareCoordinatorConfig.of(values);
     }
 
-    /** Most members of one streams group; each may have the rest of its settings for itself. */
+    /** The maximum number of members in a streams group. The other streams configs can be set per group. */
     public int maxStreamsSize() {
         return values.integer("group.streams.max.size");
     }
 
-    /** Everything about transactions. */
     public TransactionConfig transactions() {
         return TransactionConfig.of(values);
     }
 
-    /** Every key of a subscription to figures of clients, with its value; as in Kafka, defaults are no layer of their own. */
+    /**
+     * Returns every key of a client metrics subscription with its value. As in Kafka, defaults are not a separate
+     * layer.
+     */
     public List<ConfigValue> clientMetrics(Map<String, String> overrides) {
         return ConfigTable.CLIENT_METRICS.keys().stream()
                 .map(key -> layers.resource(key, overrides, ConfigSource.DYNAMIC_CLIENT_METRICS))

@@ -5,15 +5,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Settings of a node about its cluster, typed. Immutable.
+ * Typed cluster configs of a broker. Immutable.
  *
- * @param nodes addresses of the cluster's nodes for their own traffic; empty on a standalone node
- * @param listen where this node takes the traffic of other nodes; empty: at the first free one of {@code nodes}
- * @param messagesPort where this node takes their messages; 0 for any port that is free
- * @param authority file with the key by which the nodes of the cluster know each other
- * @param isAuthorityRequired whether nodes without that key are refused
- * @param tls certificates of one's own between the nodes, with keys such as {@code keystore.location}; empty where none is set
- * @param hazelcast file with settings of Hazelcast, xml or yaml
+ * @param nodes the inter-broker addresses of the cluster's brokers; empty on a standalone broker
+ * @param listen this broker's inter-broker address; if empty, the first free entry of {@code nodes}
+ * @param messagesPort the port for messages from other brokers; 0 selects any free port
+ * @param authority the CA file with which the brokers authenticate each other
+ * @param isAuthorityRequired whether brokers without that CA are rejected
+ * @param tls operator-provided inter-broker certificates, with keys such as {@code keystore.location}; empty if not set
+ * @param hazelcast a Hazelcast configuration file in XML or YAML
  */
 public record ClusterConfig(
         String name,
@@ -24,7 +24,7 @@ public record ClusterConfig(
         boolean isAuthorityRequired,
         Optional<PortConfig> tls,
         Optional<Path> hazelcast) {
-    /** What one name for all nodes is taken to mean. */
+    /** The cluster size assumed when a single host name stands for all brokers. */
     private static final int USUAL_NODES = 3;
 
     static ClusterConfig of(ConfigValues values, PortConfig tls) {
@@ -41,14 +41,14 @@ public record ClusterConfig(
                 values.text("cluster.config").filter(file -> !file.isEmpty()).map(Path::of));
     }
 
-    /** Whether this node is the only one. */
+    /** Whether this broker runs without a cluster. */
     public boolean isStandalone() {
         return nodes.isEmpty() && hazelcast.isEmpty();
     }
 
     /**
-     * The nodes that the configuration speaks of, by which internal topics get their replicas. One name may stand for several, and a
-     * configuration of Hazelcast's own does not say how many there will be.
+     * Returns the expected cluster size, which determines the replication factor of internal topics. It is an estimate:
+     * one host name may stand for several brokers, and a custom Hazelcast configuration does not give a size.
      */
     public int nodesToExpect() {
         if (hazelcast.isPresent()) {

@@ -1,6 +1,6 @@
 package io.millrace.config;
 
-/** The configuration cannot be used; the message is written for a person and says what, where, and what to do. */
+/** Thrown when the configuration is invalid. The user-facing message says what is wrong, where, and how to fix it. */
 public final class ConfigException extends Exception {
     private static final long serialVersionUID = 1L;
 

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** Text of {@code conf/millrace.properties}: every key with its meaning, type and default, commented out. */
+/** Generates {@code conf/millrace.properties}: every key with its description, type and default, commented out. */
 public final class ConfigFile {
     private static final int WIDTH = 100;
 

@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What was said about a node's keys: at its start, for all nodes at run time, for this node at run time; and how a key
- * resolves over these and its synonyms. Immutable.
+ * The three layers of broker configs (static, dynamic cluster-wide and dynamic per-broker), and the resolution of a key
+ * across these layers and its synonyms. Immutable.
  */
 record ConfigLayers(Map<String, String> fixed, Map<String, String> clusterDefaults, Map<String, String> nodeOverrides) {
     static final ConfigLayers NONE = new ConfigLayers(Map.of(), Map.of(), Map.of());
@@ -31,7 +31,7 @@ record ConfigLayers(Map<String, String> fixed, Map<String, String> clusterDefaul
         return new ConfigLayers(copy, clusterDefaults, nodeOverrides);
     }
 
-    /** The keys that were set for single ports, which no table lists, by name. */
+    /** Returns the per-listener and HTTP keys that are set, sorted by name. No table lists them. */
     Stream<ConfigKey> ofPorts() {
         return Stream.of(fixed, clusterDefaults, nodeOverrides)
                 .flatMap(values -> values.keySet().stream())
@@ -46,7 +46,7 @@ record ConfigLayers(Map<String, String> fixed, Map<String, String> clusterDefaul
         return resolve(key, new ArrayList<>());
     }
 
-    /** What is set under this very name; empty where a synonym or the default holds. */
+    /** Returns the value set under exactly this name, or empty if a synonym or the default applies. */
     Optional<String> ownText(String name) {
         return broker(ConfigTable.BROKER.find(name).orElseThrow()).layers().stream()
                 .filter(layer ->
@@ -56,9 +56,9 @@ record ConfigLayers(Map<String, String> fixed, Map<String, String> clusterDefaul
     }
 
     /**
-     * Effective value of a key of a topic or group under its own overrides.
+     * Returns the effective value of a topic or group config, given its overrides.
      *
-     * @param source what an override is called
+     * @param source the source to report for an override
      */
     ConfigValue resource(ConfigKey key, Map<String, String> overrides, ConfigSource source) {
         List<Layer> layers = new ArrayList<>();
@@ -90,7 +90,7 @@ record ConfigLayers(Map<String, String> fixed, Map<String, String> clusterDefaul
         return new ConfigValue(key, Optional.of(inUnitOf(key, first)), first.source(), layers);
     }
 
-    /** Says how much was set, not what: there may be passwords among it. */
+    /** Prints only counts, because the values may include passwords. */
     @Override
     public String toString() {
         return "ConfigLayers[" + fixed.keySet() + clusterDefaults.keySet() + nodeOverrides.keySet() + "]";
@@ -105,7 +105,7 @@ record ConfigLayers(Map<String, String> fixed, Map<String, String> clusterDefaul
         }
     }
 
-    /** Converts hours or minutes to the key's own unit; negative values mean "no bound" in every unit. */
+    /** Converts hours or minutes to the key's unit. Negative values mean "unlimited" in every unit. */
     private static String inUnitOf(ConfigKey key, Layer layer) {
         long factor = key.synonyms().stream()
                 .filter(synonym -> synonym.name().equals(layer.name()))

@@ -4,7 +4,7 @@ import io.millrace.config.key.ConfigKey;
 import io.millrace.config.key.ConfigTable;
 import java.util.Locale;
 
-/** Text of {@code docs/configuration.md}: how settings are given, and a table of all keys of nodes, topics and groups. */
+/** Generates {@code docs/configuration.md}: how to set configs, and a table of all broker, topic and group configs. */
 public final class ConfigPage {
     private static final String HEADER = """
             # Configuration

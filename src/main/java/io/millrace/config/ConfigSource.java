@@ -1,6 +1,6 @@
 package io.millrace.config;
 
-/** Which layer a value comes from, strongest first; Kafka's words. */
+/** The source of a config value, highest precedence first. The names are Kafka's. */
 public enum ConfigSource {
     DYNAMIC_TOPIC,
     DYNAMIC_GROUP,

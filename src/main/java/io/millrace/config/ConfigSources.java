@@ -22,8 +22,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Collects what the file, the environment, the profile and the command line say about this node's keys, later calls
- * being stronger, and checks it all at the end. Confined to the start of the node.
+ * Collects broker configs from the file, the environment, the profile and the command line, and validates them at the
+ * end. Later calls take precedence. Used only during broker startup.
  */
 public final class ConfigSources {
     static final String ENVIRONMENT_PREFIX = "MILLRACE_";
@@ -32,19 +32,19 @@ public final class ConfigSources {
 
     private final Map<String, Assignment> assignments = new LinkedHashMap<>();
 
-    /** What is wrong with files that hold passwords. */
+    /** Errors from reading password files. */
     private final List<String> unreadable = new ArrayList<>();
 
-    /** Keys of a Kafka broker that mean nothing here, with their values. */
+    /** Kafka broker configs that are ignored, with their values. */
     private final Map<String, String> withoutEffect = new TreeMap<>();
 
-    /** A value and the words that tell a person where it was set. */
+    /** A value and a human-readable description of where it was set. */
     private record Assignment(String value, String origin) {}
 
     /**
      * Adds a properties file.
      *
-     * @throws ConfigException when it cannot be read or sets a key that does not exist
+     * @throws ConfigException if the file is unreadable or sets an unknown key
      */
     public ConfigSources file(Path path) throws ConfigException {
         Map<String, String> values;
@@ -71,8 +71,8 @@ public final class ConfigSources {
     }
 
     /**
-     * Adds the variables named after keys, such as {@code MILLRACE_LOG_SEGMENT_BYTES}. Others are none of our business:
-     * orchestrators set variables named after services.
+     * Adds the environment variables named after keys, such as {@code MILLRACE_LOG_SEGMENT_BYTES}. Others are ignored,
+     * because orchestrators set variables named after services.
      */
     public ConfigSources environment(Map<String, String> variables) {
         Stream<String> keys = Stream.of(ConfigTable.BROKER, ConfigTable.KAFKA)
@@ -94,7 +94,7 @@ public final class ConfigSources {
         return this;
     }
 
-    /** The variable that sets a key. */
+    /** Returns the name of the environment variable for a key. */
     static String variable(String name) {
         return ENVIRONMENT_PREFIX
                 + name.toUpperCase(Locale.ROOT).replace('.', '_').replace('-', '_');
@@ -118,16 +118,16 @@ public final class ConfigSources {
         }
     }
 
-    /** Adds the profile for a developer's own machine: topics appear when they are first used. */
+    /** Adds the development profile, which enables automatic topic creation. */
     public ConfigSources devProfile() {
         assignments.put("auto.create.topics.enable", new Assignment("true", "--dev"));
         return this;
     }
 
     /**
-     * Adds one {@code key=value} of the command line.
+     * Adds one {@code key=value} from the command line.
      *
-     * @throws ConfigException when it has no equals sign or the key does not exist
+     * @throws ConfigException if it has no equals sign or the key is unknown
      */
     public ConfigSources set(String assignment) throws ConfigException {
         int equals = assignment.indexOf('=');
@@ -137,7 +137,7 @@ public final class ConfigSources {
         return set(assignment.substring(0, equals), assignment.substring(equals + 1));
     }
 
-    /** Adds one key of the command line. */
+    /** Adds one config from the command line. */
     public ConfigSources set(String name, String value) throws ConfigException {
         String typed = Blanks.strip(name);
         if (!accepted(typed, value, "--set")) {
@@ -147,9 +147,9 @@ public final class ConfigSources {
     }
 
     /**
-     * Checks everything and makes the node's config.
+     * Validates all values and builds the broker config.
      *
-     * @throws ConfigException with one sentence for each value that cannot be used
+     * @throws ConfigException with one message per invalid value
      */
     public BrokerConfig load() throws ConfigException {
         List<String> complaints = new ArrayList<>(unreadable);
@@ -179,7 +179,9 @@ public final class ConfigSources {
         throw new ConfigException(String.join("\n", complaints));
     }
 
-    /** Takes a password that stands in a file, as orchestrators hand them out; the file's last line end does not belong to it. */
+    /**
+     * Reads a password from a file, such as a secret mounted by an orchestrator. A trailing newline is not part of it.
+     */
     private boolean acceptedFromFile(String name, String file, String origin) {
         String secret = name.substring(0, name.length() - IN_FILE.length());
         if (ConfigTable.BROKER
@@ -198,7 +200,7 @@ public final class ConfigSources {
         return true;
     }
 
-    /** Takes the value of a key of ours, or of one that Kafka has under another name too; false when it is neither. */
+    /** Stores the value of a Millrace key or of a Kafka synonym. Returns false if the name is neither. */
     private boolean accepted(String name, String value, String origin) {
         String meant = KafkaSynonyms.meant(name);
         Optional<ConfigKey> key = ConfigTable.BROKER.find(meant);

@@ -5,26 +5,26 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A key with its effective value and where that comes from. Immutable.
+ * A key with its effective value and source. Immutable.
  *
- * @param value empty when the key is not set and has no default
- * @param layers every layer that has a value for the key or for a synonym of it, strongest first
+ * @param value empty if the key is not set and has no default
+ * @param layers every layer that has a value for the key or one of its synonyms, highest precedence first
  */
 public record ConfigValue(ConfigKey key, Optional<String> value, ConfigSource source, List<Layer> layers) {
     public ConfigValue {
         layers = List.copyOf(layers);
     }
 
-    /** One layer's value, under the name and in the unit it was given. Immutable. */
+    /** One layer's value, with the name and unit that it was set with. Immutable. */
     public record Layer(String name, String value, ConfigSource source) {
-        /** Without the value, which may be a password. */
+        /** Omits the value, which may be a password. */
         @Override
         public String toString() {
             return name + " (" + source + ")";
         }
     }
 
-    /** Without the value, where it is nobody's business. */
+    /** Omits the value if it is sensitive. */
     @Override
     public String toString() {
         return key.name() + "=" + (key.sensitive() ? "[hidden]" : value.orElse("")) + " " + layers;

@@ -10,12 +10,12 @@ import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
-/** Values of the keys of a table, each as its type. Immutable but for what is remembered. */
+/** Typed access to the values of a config table. Immutable, apart from its cache. */
 final class ConfigValues {
     private final ConfigTable table;
     private final Function<ConfigKey, Optional<String>> textOf;
 
-    /** Values by key, since callers on hot paths ask again and again. */
+    /** Caches parsed values, because hot paths read them repeatedly. */
     private final Map<String, Optional<Object>> parsed = new ConcurrentHashMap<>();
 
     /** @param textOf the effective text of each key */
@@ -41,7 +41,7 @@ final class ConfigValues {
         return parsed(name).map(value -> OptionalInt.of((Integer) value)).orElseGet(OptionalInt::empty);
     }
 
-    /** One of several words. */
+    /** Returns the value of an enumerated config. */
     String word(String name) {
         return (String) required(name);
     }

@@ -1,20 +1,22 @@
 package io.millrace.config;
 
 /**
- * Settings of connections of clients, typed. Immutable.
+ * Typed client connection configs. Immutable.
  *
- * @param maxRequestBytes of one request
- * @param sendBufferBytes -1: the system's default
- * @param receiveBufferBytes -1: the system's default
- * @param listenBacklog connections the system keeps until they are accepted
- * @param maxQueuedBytes requests of one connection that are not answered yet
- * @param maxQueuedBytesOfNode the same of all connections; -1: derived from the direct memory
- * @param maxSpoolBytes incomplete requests that are kept on disk
- * @param maxResponseBytesOfNode responses that clients have not read yet; -1: derived from the direct memory
- * @param maxCount connections at the same time
- * @param maxCountPerIp the same from one address
- * @param maxIdleMs below 0: never closed for being idle
- * @param loginTimeoutMs time in which a client has to be through TLS and its login
+ * @param maxRequestBytes the maximum size of one request
+ * @param sendBufferBytes -1 for the OS default
+ * @param receiveBufferBytes -1 for the OS default
+ * @param listenBacklog the number of connections that the OS queues until they are accepted
+ * @param maxQueuedBytes the limit on in-flight requests of one connection
+ * @param maxQueuedBytesOfNode the limit on in-flight requests of all connections; -1 derives it from the direct memory
+ *     size
+ * @param maxSpoolBytes the limit on incomplete requests spooled to disk
+ * @param maxResponseBytesOfNode the limit on responses that clients have not read yet; -1 derives it from the direct
+ *     memory size
+ * @param maxCount the maximum number of concurrent connections
+ * @param maxCountPerIp the maximum number of concurrent connections from one IP address
+ * @param maxIdleMs the idle timeout; negative to disable it
+ * @param loginTimeoutMs the time within which a client must complete the TLS handshake and authentication
  */
 public record ConnectionConfig(
         int maxRequestBytes,

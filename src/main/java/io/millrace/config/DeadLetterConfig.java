@@ -1,7 +1,7 @@
 package io.millrace.config;
 
 /**
- * What a group has done with records that it gives up (KIP-1191). Immutable.
+ * The dead-letter queue (DLQ) configs of a group (KIP-1191). Immutable.
  *
  * @param topic {@code errors.deadletterqueue.topic.name}; empty for none
  * @param copiesRecords {@code errors.deadletterqueue.copy.record.enable}
@@ -9,7 +9,7 @@ package io.millrace.config;
  * @param createsTopics {@code errors.deadletterqueue.auto.create.topics.enable}
  */
 public record DeadLetterConfig(String topic, boolean copiesRecords, String namePrefix, boolean createsTopics) {
-    /** Whether the group wants dead letters. */
+    /** Whether the group has a DLQ. */
     public boolean wanted() {
         return !topic.isEmpty();
     }

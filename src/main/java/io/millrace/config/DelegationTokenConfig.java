@@ -3,11 +3,11 @@ package io.millrace.config;
 import io.millrace.common.Secret;
 
 /**
- * Settings of delegation tokens, typed. Immutable.
+ * Typed delegation token configs. Immutable.
  *
- * @param secretKey from which the secrets of tokens are made; empty where there are none
- * @param maxLifetimeMs for how long a token may be renewed
- * @param expiryTimeMs after which a token ends that is not renewed
+ * @param secretKey the key from which token secrets are derived; empty if delegation tokens are disabled
+ * @param maxLifetimeMs how long a token can be renewed for
+ * @param expiryTimeMs the time after which a token expires unless it is renewed
  */
 public record DelegationTokenConfig(
         Secret secretKey, long maxLifetimeMs, long expiryTimeMs, long expiryCheckIntervalMs) {

@@ -5,11 +5,11 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
- * What a broker lets groups set a key to: {@code group.consumer.min.session.timeout.ms} and the like. Immutable.
+ * The range that a broker allows for a group config, such as {@code group.consumer.min.session.timeout.ms}. Immutable.
  *
- * @param name of the group's key
- * @param minKey the broker's key that is the lower bound, where there is one
- * @param min its value
+ * @param name the name of the group config
+ * @param minKey the broker config that sets the lower bound, if any
+ * @param min the lower bound
  */
 record GroupBounds(String name, String minKey, OptionalInt min, String maxKey, OptionalInt max) {
     static GroupBounds of(BrokerConfig broker, String name) {
@@ -30,7 +30,7 @@ record GroupBounds(String name, String minKey, OptionalInt min, String maxKey, O
                 .orElse(OptionalInt.empty());
     }
 
-    /** Why a group cannot have this value, which is of the key's type, as a sentence; empty when it can. */
+    /** Returns an error message if a value is out of range, otherwise empty. The value must be of the key's type. */
     Optional<String> complaint(String text) {
         if (min.isEmpty() && max.isEmpty()) {
             return Optional.empty();

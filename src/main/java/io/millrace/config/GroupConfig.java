@@ -3,11 +3,11 @@ package io.millrace.config;
 import java.util.OptionalInt;
 
 /**
- * Settings of consumer groups, typed. Immutable.
+ * Typed consumer group configs. Immutable.
  *
- * @param offsetMetadataMaxBytes of the text that may come with a committed offset
- * @param commitTimeoutMs how long an append to the internal topic may wait for the in-sync replicas
- * @param loadBufferBytes how much of a log is replayed in one go
+ * @param offsetMetadataMaxBytes the maximum size of the metadata of a committed offset
+ * @param commitTimeoutMs how long an append to the internal topic may wait for the ISR
+ * @param loadBufferBytes the read size when replaying a log
  */
 public record GroupConfig(
         int coordinatorInstances,
@@ -24,17 +24,17 @@ public record GroupConfig(
         ConsumerProtocol consumerProtocol,
         Alerts alerts) {
     /**
-     * How an internal topic is made when it is first needed. Immutable.
+     * The configs with which an internal topic is created on first use. Immutable.
      *
-     * @param minInSyncReplicas as for other topics when there is none
+     * @param minInSyncReplicas if empty, the default for other topics applies
      */
     public record InternalTopic(
             int partitions, int replicationFactor, int segmentBytes, OptionalInt minInSyncReplicas) {}
 
-    /** Groups of the consumer protocol (KIP-848). Immutable. */
+    /** Configs for groups that use the consumer protocol (KIP-848). Immutable. */
     public record ConsumerProtocol(int maxSize, String migrationPolicy) {}
 
-    /** When a person is told about a group. Immutable. */
+    /** Thresholds for group alerts. Immutable. */
     public record Alerts(
             int checkIntervalMs,
             long lagRecords,

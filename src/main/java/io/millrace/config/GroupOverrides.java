@@ -8,14 +8,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Effective settings of one group: the group's own overrides over the broker's defaults, by Kafka's names (KIP-848, KIP-932,
- * KIP-1071). Immutable.
+ * The effective configs of one group: its overrides on top of the broker's defaults, under Kafka's names (KIP-848,
+ * KIP-932, KIP-1071). Immutable.
  */
 public final class GroupOverrides {
     private static final String SESSION_TIMEOUT = ".session.timeout.ms";
     private static final String HEARTBEAT_INTERVAL = ".heartbeat.interval.ms";
 
-    /** Types of groups, as the names of their settings begin. */
+    /** The group types, as used in config name prefixes. */
     private static final List<String> TYPES = List.of("consumer", "share", "streams");
 
     private final BrokerConfig broker;
@@ -30,12 +30,12 @@ public final class GroupOverrides {
         this.heartbeatIntervalMs = integer("consumer" + HEARTBEAT_INTERVAL);
     }
 
-    /** A group's overrides, already validated, over a broker's settings. */
+    /** Applies a group's validated overrides on top of the broker's configs. */
     public static GroupOverrides of(BrokerConfig broker, Map<String, String> overrides) {
         return new GroupOverrides(broker, overrides);
     }
 
-    /** Why these overrides cannot be set on a group of this broker, as a sentence; empty when they can. */
+    /** Validates group overrides against this broker and returns an error message, or empty if they are valid. */
     public static Optional<String> complaint(BrokerConfig broker, Map<String, String> overrides) {
         for (Map.Entry<String, String> override : overrides.entrySet()) {
             Optional<String> complaint = ConfigTable.GROUP
@@ -57,7 +57,7 @@ public final class GroupOverrides {
                                 group.integer(type + SESSION_TIMEOUT)));
     }
 
-    /** Every key with its value and where it comes from, in the order of the table; Kafka's internal ones only where they are set. */
+    /** Returns every key with its value and source, in table order. Kafka's internal keys are included only if set. */
     public List<ConfigValue> describe() {
         return ConfigTable.GROUP.keys().stream()
                 .filter(key -> !key.hidden() || overrides.containsKey(key.name()))
@@ -65,22 +65,22 @@ public final class GroupOverrides {
                 .toList();
     }
 
-    /** How long a member may be silent. */
+    /** How long a member may go without a heartbeat. */
     public int sessionTimeoutMs() {
         return sessionTimeoutMs;
     }
 
-    /** How often members are told to heartbeat. */
+    /** The heartbeat interval sent to members. */
     public int heartbeatIntervalMs() {
         return heartbeatIntervalMs;
     }
 
-    /** Least time between two assignments. */
+    /** The minimum time between two assignments. */
     public int assignmentIntervalMs() {
         return integer("consumer.assignment.interval.ms");
     }
 
-    /** What holds for the group if it shares its records. */
+    /** The configs that apply if this is a share group. */
     public ShareConfig share() {
         return new ShareConfig(
                 integer("share" + SESSION_TIMEOUT),
@@ -99,7 +99,7 @@ public final class GroupOverrides {
                 deadLetters());
     }
 
-    /** What holds for the group if it is a Kafka Streams application that is handed its tasks. */
+    /** The configs that apply if this is a streams group. */
     public StreamsConfig streams() {
         return new StreamsConfig(
                 integer("streams" + SESSION_TIMEOUT),
@@ -117,7 +117,7 @@ public final class GroupOverrides {
                 Long.parseLong(text("streams.acceptable.recovery.lag")));
     }
 
-    /** What the group has done with records that it gives up, whatever its type. */
+    /** The DLQ configs, which apply to every group type. */
     public DeadLetterConfig deadLetters() {
         return new DeadLetterConfig(
                 text("errors.deadletterqueue.topic.name"),

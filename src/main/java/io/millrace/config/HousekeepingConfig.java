@@ -1,11 +1,11 @@
 package io.millrace.config;
 
 /**
- * Settings of the work on logs that goes on beside clients, typed. Immutable.
+ * Typed configs for background log maintenance. Immutable.
  *
- * @param cleanerBufferBytes for the maps of keys of all cleaner threads together
- * @param cleanerBackoffMs between two rounds of compaction
- * @param scrubIntervalMs between two looks for damage
+ * @param cleanerBufferBytes the total size of the offset maps of all cleaner threads
+ * @param cleanerBackoffMs the time between compaction passes
+ * @param scrubIntervalMs the time between scans for corruption
  */
 public record HousekeepingConfig(
         long retentionCheckIntervalMs,

@@ -4,17 +4,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Settings of the HTTP server, typed. Immutable.
+ * Typed HTTP server configs. Immutable.
  *
- * @param host empty for every interface
- * @param allowedHosts names that requests may be sent to on a loopback address, beside localhost
- * @param port 0 lets the system choose, {@link #OFF} means no server
- * @param registryPort a second port for clients of a schema registry; {@link #OFF} where they use the first
- * @param tls what HTTP is served over TLS with; empty where it is plain
- * @param login whether requests have to say who sends them
- * @param maxBufferedBytes of all requests and consumers of the node together
- * @param metricsPartitions partitions with series of their own
- * @param metricsOpen whether figures are told to everybody
+ * @param host empty for all interfaces
+ * @param allowedHosts host names other than localhost that are accepted in requests to a loopback address
+ * @param port 0 lets the OS choose; {@link #OFF} disables the server
+ * @param registryPort a second port for schema registry clients; {@link #OFF} if they use the main port
+ * @param tls the TLS configs; empty for plaintext
+ * @param login whether requests must be authenticated
+ * @param maxBufferedBytes the buffer limit for all requests and consumers of the broker together
+ * @param metricsPartitions the number of partitions that get their own time series
+ * @param metricsOpen whether metrics are served without authentication
  */
 public record HttpConfig(
         String host,
@@ -32,7 +32,7 @@ public record HttpConfig(
         int maxSearches,
         int metricsPartitions,
         boolean metricsOpen) {
-    /** Port of a node that serves no HTTP. */
+    /** The port value that disables HTTP. */
     public static final int OFF = -1;
 
     static HttpConfig of(ConfigValues values, PortConfig port) {
@@ -54,7 +54,7 @@ public record HttpConfig(
                 values.flag("http.metrics.open"));
     }
 
-    /** Whoever gives HTTP a key of its own wants TLS; with the key of the node, it has to be said. */
+    /** An HTTP-specific key implies TLS. To use the broker's key, TLS must be enabled explicitly. */
     private static Optional<PortConfig> tls(ConfigValues values, PortConfig port) {
         boolean hasKey = port.ownText("ssl.keystore.location").isPresent()
                 || port.ownText("ssl.keystore.key").isPresent();
@@ -66,12 +66,12 @@ public record HttpConfig(
         return port != OFF;
     }
 
-    /** The setting to change when the port cannot be had. */
+    /** Returns the config to change if the port cannot be bound. */
     public String portKey() {
         return port == registryPort ? "schema.registry.port" : "http.port";
     }
 
-    /** The same on the port for clients of a schema registry; empty where there is none. */
+    /** Returns these configs for the schema registry port, or empty if there is none. */
     public Optional<HttpConfig> ofRegistry() {
         return registryPort == OFF || !enabled()
                 ? Optional.empty()

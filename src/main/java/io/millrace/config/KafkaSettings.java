@@ -14,19 +14,16 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/**
- * What the keys of a Kafka broker that have no effect here say all the same: what a node must not pass over in silence.
- * Immutable.
- */
+/** Checks the ignored Kafka broker configs for values that the broker must not ignore silently. Immutable. */
 record KafkaSettings(Map<String, String> values) {
-    /** Classes of Kafka's that would decide who gets in, and are not loaded. */
+    /** Configs that name Kafka security plugin classes, which are not loaded. */
     private static final List<String> DOORKEEPERS = List.of(
             "ssl.engine.factory.class",
             "sasl.server.callback.handler.class",
             "security.providers",
             "principal.builder.class");
 
-    /** What they are called who do what a node does by itself. */
+    /** Kafka's standard plugin classes, whose behavior is built in. */
     private static final Set<String> USUAL_DOORKEEPERS = Set.of(
             "org.apache.kafka.common.security.authenticator.DefaultKafkaPrincipalBuilder",
             "org.apache.kafka.common.security.oauthbearer.OAuthBearerValidatorCallbackHandler",
@@ -36,7 +33,7 @@ record KafkaSettings(Map<String, String> values) {
         values = Map.copyOf(values);
     }
 
-    /** What a node cannot start with, as sentences. */
+    /** Returns error messages for the values that prevent startup. */
     List<String> complaints() {
         List<String> complaints = new ArrayList<>();
         values.forEach((name, value) -> ConfigTable.KAFKA
@@ -54,7 +51,7 @@ record KafkaSettings(Map<String, String> values) {
         return complaints;
     }
 
-    /** Why a node with this configuration cannot do what it was asked for; empty when it can. */
+    /** Returns an error message if a broker with this configuration cannot honor these values, otherwise empty. */
     Optional<String> complaint(BrokerConfig config) {
         if (config.hasRemoteStore()
                 && value("rsm.config.encryption.enabled").trim().equalsIgnoreCase("true")) {
@@ -73,7 +70,7 @@ record KafkaSettings(Map<String, String> values) {
                         + " the plugin.");
     }
 
-    /** These values without the addresses of controllers among the listeners. */
+    /** Returns the given values with the controller listeners removed. */
     Map<String, String> withoutControllers(Map<String, String> given) {
         Set<String> controllers = names("controller.listener.names").stream()
                 .map(name -> name.toUpperCase(Locale.ROOT))
@@ -90,7 +87,7 @@ record KafkaSettings(Map<String, String> values) {
         return kept;
     }
 
-    /** A line that says which keys have no effect, and why; empty when all have one. */
+    /** Returns a message that lists the ignored keys with reasons, or empty if there are none. */
     Optional<String> line() {
         Map<String, List<String>> byReason = new TreeMap<>();
         values.keySet().stream()
@@ -106,7 +103,7 @@ record KafkaSettings(Map<String, String> values) {
                                 .collect(Collectors.joining("; ")));
     }
 
-    /** Without the values: there may be passwords among them. */
+    /** Omits the values, which may include passwords. */
     @Override
     public String toString() {
         return "KafkaSettings" + values.keySet();

@@ -14,7 +14,7 @@ public final class KafkaSynonyms {
 
     private KafkaSynonyms() {}
 
-    /** The key that a name stands for: itself, unless it is a synonym. */
+    /** Returns the key that a synonym stands for, or the name itself if it is not a synonym. */
     public static String meant(String name) {
         return MEANT.getOrDefault(name, name);
     }
@@ -23,14 +23,14 @@ public final class KafkaSynonyms {
         return MEANT.keySet().stream().sorted().toList();
     }
 
-    /** These names with the synonyms in front: where a file gives both, the key itself is the stronger one, as in Kafka. */
+    /** Orders names with the synonyms first, so that the key itself wins if a file sets both, as in Kafka. */
     static List<String> first(Collection<String> names) {
         return names.stream()
                 .sorted(Comparator.comparing(name -> !MEANT.containsKey(name)))
                 .toList();
     }
 
-    /** A synonym as a key to list, beside the value of the key that it stands for. */
+    /** Returns a key definition under which a synonym is listed with the value of the key that it stands for. */
     static ConfigKey listed(String synonym, ConfigKey meant) {
         return ConfigKey.broker(synonym, meant.type(), "", ValueRule.any(), "An alias for " + meant.name() + ".")
                 .unset();

@@ -12,22 +12,22 @@ import java.util.regex.Pattern;
 /**
  * One address of {@code listeners} or {@code advertised.listeners}. Immutable.
  *
- * @param name in capitals, for Kafka does not look at the letter case of these names
- * @param host empty for every interface
- * @param port 0 lets the system choose
+ * @param name in uppercase, because listener names are case-insensitive in Kafka
+ * @param host empty for all interfaces
+ * @param port 0 lets the OS choose
  */
 public record Listener(String name, String host, int port) {
     private static final Pattern FORM =
             Pattern.compile("([A-Za-z0-9_-]+)://(\\[[0-9a-fA-F:.%]+]|[^:/\\[\\]]*):([0-9]{1,5})");
 
-    /** What the names of listeners are made of, as a sentence that goes on. */
+    /** The rule for listener names, for use at the end of an error message. */
     static final String NAMES = "a listener name may contain only letters, digits, _ and -.";
 
     static boolean isName(String text) {
         return text.matches("[A-Za-z0-9_-]+");
     }
 
-    /** Reads a list that {@link #complaint} has nothing to say about. */
+    /** Parses a list that has passed {@link #complaint}. */
     static List<Listener> parseAll(List<?> texts) {
         List<Listener> listeners = new ArrayList<>();
         for (Object text : texts) {
@@ -52,7 +52,10 @@ public record Listener(String name, String host, int port) {
                 : Optional.of(new Listener(matcher.group(1).toUpperCase(Locale.ROOT), host, port));
     }
 
-    /** What is wrong with the values of {@code listeners} and {@code advertised.listeners}; empty when nothing is. */
+    /**
+     * Validates {@code listeners} and {@code advertised.listeners} and returns an error message, or empty if they are
+     * valid.
+     */
     static Optional<String> complaint(List<?> listeners, List<?> advertised) {
         Set<String> names = new HashSet<>();
         Set<String> addresses = new HashSet<>();

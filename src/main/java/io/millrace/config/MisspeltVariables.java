@@ -9,15 +9,16 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Environment variables that nearly name a key. They are no error, as orchestrators set variables named after services; but where a
- * container has all its settings from the environment, nothing else would tell of a slip. Stateless.
+ * Detects environment variables that look like misspelled config keys. They are not errors, because orchestrators set
+ * variables named after services. But in a container configured only through the environment, a typo would otherwise go
+ * unnoticed. Stateless.
  */
 public final class MisspeltVariables {
     private static final int MAX_SLIPS = 2;
 
     private MisspeltVariables() {}
 
-    /** A sentence about them, without their values; empty when there are none. */
+    /** Returns a warning that names the variables but not their values, or empty if there are none. */
     public static Optional<String> remark(Map<String, String> variables) {
         List<String> misspelt = new ArrayList<>();
         new TreeMap<>(variables)

@@ -11,11 +11,11 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.util.List;
 import java.util.Optional;
 
-/** Passwords in a config file that every user of the machine can read. Stateless. */
+/** Detects passwords in a world-readable config file. Stateless. */
 public final class OpenPasswords {
     private OpenPasswords() {}
 
-    /** Which keys have them, and what to do, as a sentence; empty when there are none. */
+    /** Returns a warning with the affected keys and the fix, or empty if there are none. */
     public static Optional<String> remark(Path file) throws IOException {
         PosixFileAttributeView view = Files.getFileAttributeView(file, PosixFileAttributeView.class);
         if (view == null || !view.readAttributes().permissions().contains(PosixFilePermission.OTHERS_READ)) {

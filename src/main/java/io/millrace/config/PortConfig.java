@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Settings of a node as one of its ports has them: what is set for the port wins over what is set for the node. Immutable.
+ * The effective configs of one port. A value set for the port overrides the broker-wide value. Immutable.
  *
- * @param prefix of the port's own keys, with a dot at its end
+ * @param prefix the prefix of the port's own keys, including the trailing dot
  */
 public record PortConfig(BrokerConfig node, String prefix) {
-    /** What a key says here; empty when it is not set and has no default. */
+    /** Returns the effective value, or empty if the key is not set and has no default. */
     public Optional<String> text(String key) {
         return node.values().text(prefix + key);
     }
@@ -31,12 +31,12 @@ public record PortConfig(BrokerConfig node, String prefix) {
         return node.values().number(prefix + key);
     }
 
-    /** A password; {@link Secret#NONE} when it is not set. */
+    /** Returns a password, or {@link Secret#NONE} if it is not set. */
     public Secret secret(String key) {
         return node.values().secret(prefix + key);
     }
 
-    /** What is set for this port alone; empty where that of the node holds. */
+    /** Returns the value set for this port only, or empty if the broker-wide value applies. */
     public Optional<String> ownText(String key) {
         return node.layers().ownText(prefix + key);
     }

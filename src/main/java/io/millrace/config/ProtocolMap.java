@@ -7,13 +7,13 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/** What each listener speaks, as {@code listener.security.protocol.map} says; names in any letter case. Immutable. */
+/** The parsed {@code listener.security.protocol.map}. Names are case-insensitive. Immutable. */
 record ProtocolMap(Map<String, SecurityProtocol> protocols) {
     ProtocolMap {
         protocols = Map.copyOf(protocols);
     }
 
-    /** Reads a value that {@link #complaint} has nothing to say about. */
+    /** Parses a value that has passed {@link #complaint}. */
     static ProtocolMap of(String text) {
         Map<String, SecurityProtocol> protocols = new HashMap<>();
         for (String entry : entries(text)) {
@@ -53,7 +53,7 @@ record ProtocolMap(Map<String, SecurityProtocol> protocols) {
         return name.trim().toUpperCase(Locale.ROOT);
     }
 
-    /** A listener that nobody gave a protocol has that of its name, or none of its own: plain text. */
+    /** An unmapped listener uses the protocol that matches its name, or else plaintext. */
     SecurityProtocol of(Listener listener) {
         SecurityProtocol named = SecurityProtocol.named(listener.name()).orElse(SecurityProtocol.PLAINTEXT);
         return protocols.getOrDefault(normal(listener.name()), named);

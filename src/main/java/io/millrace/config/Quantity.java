@@ -9,9 +9,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Times and sizes as people write them, {@code 3d}, {@code 1h30m} or {@code 10 MB}, for keys whose names tell their unit. Stateless.
+ * Parses human-readable durations and sizes, such as {@code 3d}, {@code 1h30m} or {@code 10 MB}, for keys whose names
+ * state their unit. Stateless.
  *
- * <p>A step from KB to MB is 1024, as the console shows sizes, with and without the {@code i} of KiB.
+ * <p>Size units are powers of 1024, as in the console, whether written KB or KiB.
  */
 public final class Quantity {
     private static final Pattern PART = Pattern.compile("([0-9]+(?:\\.[0-9]+)?)\\s*([a-z]+)\\s*");
@@ -49,17 +50,20 @@ public final class Quantity {
         return bytes;
     }
 
-    /** The same settings with numbers where quantities stand. */
+    /** Returns the configs with all quantities converted to plain numbers. */
     public static Map<String, String> plain(Map<String, String> settings) {
         Map<String, String> plain = new LinkedHashMap<>();
         settings.forEach((key, value) -> plain.put(key, plain(key, value)));
         return plain;
     }
 
-    /** The number that a key wants, in its unit; the value as it is when it is no quantity, or the key has no unit. */
+    /**
+     * Converts a quantity to a number in the key's unit. Returns the value unchanged if it is not a quantity or the key
+     * has no unit.
+     */
     public static String plain(String key, String given) {
         String unit = UNITS.get(unitName(key));
-        // "5 MB/s" is how rates are shown.
+        // Rates are displayed as "5 MB/s", so accept that form.
         String value =
                 isRate(key) && given.strip().endsWith("/s") ? given.strip().replaceFirst("\\s*/s$", "") : given;
         if (unit == null || value.isEmpty() || !Character.isLetter(value.charAt(value.length() - 1))) {
@@ -82,12 +86,12 @@ public final class Quantity {
         return exact ? whole[0].toBigInteger().toString() : value;
     }
 
-    /** Bytes a second: of nodes, and of clients by their quotas. */
+    /** Returns whether the key is a broker rate limit or client quota in bytes per second. */
     private static boolean isRate(String key) {
         return key.contains("bytes.per.") || key.endsWith("throttled.rate") || key.endsWith("_byte_rate");
     }
 
-    /** The word of a key's name that says its unit, which is the last one as a rule. */
+    /** Returns the segment of a key's name that states its unit, normally the last. */
     private static String unitName(String key) {
         boolean bytes = isRate(key) || key.endsWith("buffer.size") || key.endsWith("receive.size");
         return bytes ? "bytes" : key.substring(key.lastIndexOf('.') + 1);

@@ -8,13 +8,13 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Quotation marks around values: files for containers keep those that a shell would take away, and no value here has any at both ends, nor
- * has an entry of a list. Passwords are taken as they are. Stateless.
+ * Strips quotes around values. Container env files keep the quotes that a shell would remove, and no valid value or
+ * list entry both starts and ends with one. Passwords are left unchanged. Stateless.
  */
 final class Quotes {
     private Quotes() {}
 
-    /** The value that is meant. */
+    /** Returns the value without surrounding quotes. */
     static String without(Optional<ConfigKey> key, String value) {
         if (key.filter(one -> one.type() == ConfigType.PASSWORD).isPresent()) {
             return value;

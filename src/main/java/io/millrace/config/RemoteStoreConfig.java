@@ -9,21 +9,21 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Where old segments of topics go, typed. Immutable.
+ * Typed remote storage configs for tiered storage. Immutable.
  *
- * @param accessKey empty where it comes from a file or the environment
- * @param credentialsFile as AWS's tools have it
- * @param checksum whether uploads carry one
- * @param intervalMs between two looks of a leader at what is to be copied
- * @param orphanAgeMs of objects that no list names when they go, and the time between two searches for them
- * @param deletedTopicsMs for how long a deleted topic can come back
- * @param backupIntervalMs between two copies of the metadata and of compacted logs; negative for none
- * @param copyBytesPerSecond of all uploads of the node
- * @param fetchBytesPerSecond of all records that it reads there
- * @param pricePerGbMonth of keeping objects, in any currency
- * @param pricePer1000Writes of PUT, POST and LIST requests
- * @param pricePer1000Reads of GET requests
- * @param cacheBytes on the disk, for what was read from the store
+ * @param accessKey empty if it comes from a file or the environment
+ * @param credentialsFile a credentials file in the format of the AWS tools
+ * @param checksum whether uploads include a checksum
+ * @param intervalMs how often a leader checks for segments to upload
+ * @param orphanAgeMs the age at which unreferenced objects are deleted, and the interval between scans for them
+ * @param deletedTopicsMs how long a deleted topic can be restored
+ * @param backupIntervalMs the interval between backups of the metadata and compacted logs; negative disables them
+ * @param copyBytesPerSecond the rate limit for all uploads of the broker
+ * @param fetchBytesPerSecond the rate limit for all remote reads of the broker
+ * @param pricePerGbMonth the storage price, in any currency
+ * @param pricePer1000Writes the price of PUT, POST and LIST requests
+ * @param pricePer1000Reads the price of GET requests
+ * @param cacheBytes the size of the disk cache for remote reads
  */
 public record RemoteStoreConfig(
         URI endpoint,
@@ -107,7 +107,10 @@ public record RemoteStoreConfig(
         return values.text(key).map(String::trim).filter(text -> !text.isEmpty());
     }
 
-    /** What is missing or wrong, as a sentence; empty when nothing is, or when there is no tiered storage. */
+    /**
+     * Returns an error message for a missing or invalid config, or empty if all are valid or tiered storage is
+     * disabled.
+     */
     static Optional<String> complaint(ConfigValues values) {
         if (!isOn(values)) {
             return Optional.empty();

@@ -4,19 +4,19 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * What a topic wants of the schemas that its records name. Immutable.
+ * The schema validation configs of a topic. Immutable.
  *
  * @param keys whether keys must have a registered schema
- * @param values whether values must have one
+ * @param values whether values must have a registered schema
  */
 public record SchemaChecks(boolean keys, boolean values, Subject keySubject, Subject valueSubject) {
-    /** Under which subject a schema must be registered, as serializers choose it. */
+    /** The subject name strategy, which determines the subject that a schema must be registered under. */
     public enum Subject {
-        /** The topic's name with {@code -key} or {@code -value}. */
+        /** The topic name followed by {@code -key} or {@code -value}. */
         TOPIC_NAME("TopicNameStrategy"),
-        /** The full name of the record. */
+        /** The fully qualified record name. */
         RECORD_NAME("RecordNameStrategy"),
-        /** Both, with a dash in between. */
+        /** The topic name and the record name, joined by a dash. */
         TOPIC_RECORD_NAME("TopicRecordNameStrategy");
 
         private final String className;
@@ -25,7 +25,7 @@ public record SchemaChecks(boolean keys, boolean values, Subject keySubject, Sub
             this.className = className;
         }
 
-        /** The strategy of a class of Confluent's serializers, with its package or without. */
+        /** Returns the strategy for a Confluent strategy class name, simple or fully qualified. */
         public static Optional<Subject> of(String name) {
             String simple = name.substring(name.lastIndexOf('.') + 1);
             return Arrays.stream(values())
@@ -34,7 +34,7 @@ public record SchemaChecks(boolean keys, boolean values, Subject keySubject, Sub
         }
     }
 
-    /** Whether anything is checked at all. */
+    /** Whether keys or values are validated. */
     public boolean isOn() {
         return keys || values;
     }

@@ -3,7 +3,7 @@ package io.millrace.config;
 import java.util.Locale;
 import java.util.Optional;
 
-/** What a listener speaks, by Kafka's names. */
+/** The security protocol of a listener. The names are Kafka's. */
 public enum SecurityProtocol {
     PLAINTEXT(false, false),
     SSL(true, false),
@@ -26,12 +26,12 @@ public enum SecurityProtocol {
         }
     }
 
-    /** Whether it is spoken over TLS. */
+    /** Whether the protocol uses TLS. */
     public boolean isEncrypted() {
         return encrypted;
     }
 
-    /** Whether clients log in with a name and a password, or the like, before anything else. */
+    /** Whether clients must first authenticate with SASL. */
     public boolean hasLogin() {
         return login;
     }

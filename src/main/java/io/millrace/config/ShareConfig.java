@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Settings of one share group, typed (KIP-932). Immutable.
+ * Typed configs of one share group (KIP-932). Immutable.
  *
  * @param lockMs {@code share.record.lock.duration.ms}
  * @param maxDeliveries {@code share.delivery.count.limit}
@@ -34,12 +34,12 @@ public record ShareConfig(
         DeadLetterConfig deadLetters) {
     private static final String BY_DURATION = "by_duration:";
 
-    /** Whether a new group begins with the first record that there is. */
+    /** Whether a new group starts at the earliest offset. */
     public boolean beginsEarliest() {
         return autoOffsetReset.equals("earliest");
     }
 
-    /** How far back a new group begins; empty when it begins at the start or at the end. */
+    /** How far back in time a new group starts; empty if it starts at the earliest or latest offset. */
     public Optional<Duration> beginsBack() {
         return autoOffsetReset.startsWith(BY_DURATION)
                 ? Optional.of(Duration.parse(autoOffsetReset.substring(BY_DURATION.length())))

@@ -4,11 +4,11 @@ import io.millrace.config.GroupConfig.InternalTopic;
 import java.util.OptionalInt;
 
 /**
- * Settings of a node about share groups, typed. Immutable.
+ * Typed broker-wide share group configs. Immutable.
  *
- * @param maxSize members of one group
- * @param maxSessions of all consumers on this node
- * @param updatesPerSnapshot records with changes only between two with a whole state
+ * @param maxSize the maximum number of members in a group
+ * @param maxSessions the maximum number of share sessions on this broker
+ * @param updatesPerSnapshot the number of update records between two snapshot records
  */
 public record ShareCoordinatorConfig(
         int coordinatorInstances,

@@ -3,7 +3,7 @@ package io.millrace.config;
 import java.util.List;
 
 /**
- * Settings of one streams group, typed (KIP-1071). Immutable.
+ * Typed configs of one streams group (KIP-1071). Immutable.
  *
  * @param standbyReplicas {@code streams.num.standby.replicas}
  * @param initialDelayMs {@code streams.initial.rebalance.delay.ms}

@@ -3,14 +3,14 @@ package io.millrace.config;
 import java.util.Map;
 
 /**
- * How a topic is a table. Immutable.
+ * The configs that materialize a topic as a table. Immutable.
  *
- * @param isLatest whether a new table has one row for each key
- * @param maxLagMs how long a record may wait until it comes into the table
- * @param minIntervalMs how old the table may be for who loads it
- * @param loadTimeoutMs how long who loads it waits for the newest records
- * @param holdRetentionMs how much longer the topic keeps records that the table has not
- * @param retentionMs age at which rows leave the table; -1 keeps them
+ * @param isLatest whether a new table has one row per key
+ * @param maxLagMs the maximum delay before a record appears in the table
+ * @param minIntervalMs the maximum staleness of the table when a client loads it
+ * @param loadTimeoutMs how long a load request waits for the newest records
+ * @param holdRetentionMs how long past its retention the topic keeps records that are not in the table yet
+ * @param retentionMs the age at which rows are removed from the table; -1 keeps them
  */
 public record TableSettings(
         boolean enabled,

@@ -5,19 +5,19 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Replicas of a topic whose copying may be held back: all, or those on some nodes. Immutable.
+ * The replicas of a topic whose replication is throttled: all, or those on specific brokers. Immutable.
  *
- * @param all whether it is every replica, whatever {@code some} says
- * @param some pairs as in {@code 0:3}, partition 0 on node 3
+ * @param all whether every replica is throttled, regardless of {@code some}
+ * @param some pairs such as {@code 0:3}, meaning partition 0 on broker 3
  */
 public record ThrottledReplicas(boolean all, Set<Replica> some) {
     private static final ThrottledReplicas NONE = new ThrottledReplicas(false, Set.of());
     private static final String EVERY = "*";
 
-    /** A partition on a node. Immutable. */
+    /** A partition's replica on one broker. Immutable. */
     public record Replica(int partition, int nodeId) {}
 
-    /** Reads what {@code ValueRule.replicas} has let pass. */
+    /** Parses entries that have passed {@code ValueRule.replicas}. */
     static ThrottledReplicas of(List<String> entries) {
         if (entries.isEmpty()) {
             return NONE;
@@ -34,7 +34,7 @@ public record ThrottledReplicas(boolean all, Set<Replica> some) {
         return new ThrottledReplicas(false, Set.copyOf(some));
     }
 
-    /** Whether the replica of a partition on a node is among them. */
+    /** Returns whether a partition's replica on the given broker is throttled. */
     public boolean contain(int partition, int nodeId) {
         return all || (!some.isEmpty() && some.contains(new Replica(partition, nodeId)));
     }

@@ -3,15 +3,16 @@ package io.millrace.config;
 import java.util.Optional;
 
 /**
- * What of a topic goes to the object store, and when it is deleted here. Immutable.
+ * The tiered storage configs of a topic: what is uploaded, and when it is deleted locally. Immutable.
  *
- * @param enabled whether full segments are copied
- * @param copyDisabled whether what is there only stays readable
- * @param deleteOnDisable whether turning it off deletes what is in the store
- * @param retentionMs of what is copied, on the disks; -1 for ever, -2 as everywhere
- * @param retentionBytes the same by size
- * @param lagMs age at which full segments are copied; -1 for that at which they go from the disks
- * @param lagBytes size of what came behind them at which they are; the same
+ * @param enabled whether closed segments are uploaded
+ * @param copyDisabled whether uploads are stopped while remote data stays readable
+ * @param deleteOnDisable whether disabling tiered storage deletes the remote data
+ * @param retentionMs the local retention time of uploaded segments; -1 for unlimited, -2 for the topic's total
+ *     retention
+ * @param retentionBytes the local retention size, with the same special values
+ * @param lagMs the age at which closed segments are uploaded; -1 for the local retention time
+ * @param lagBytes the amount of newer data at which closed segments are uploaded; -1 for the local retention size
  */
 public record TierSettings(
         boolean enabled,
@@ -35,44 +36,49 @@ public record TierSettings(
                 values.number("remote.copy.lag.bytes"));
     }
 
-    /** The same where there is no store: the disks keep everything for as long as it is wanted. */
+    /** Returns the settings for a broker without remote storage, where local disks hold the entire retention. */
     TierSettings withoutStore() {
         return enabled
                 ? new TierSettings(false, copyDisabled, false, retentionMs, retentionBytes, lagMs, lagBytes)
                 : this;
     }
 
-    /** Whether everything in the store is to be deleted. */
+    /** Whether all remote data must be deleted. */
     public boolean isTurnedOff() {
         return !enabled && deleteOnDisable;
     }
 
-    /** Whether full segments are copied as soon as they can be. */
+    /** Whether closed segments are uploaded as soon as they are eligible. */
     public boolean isCopiedAtOnce() {
         return lagMs == 0 || lagBytes == 0;
     }
 
-    /** Age at which a full segment is copied, whatever came behind it; -1 for never. */
+    /** The age at which a closed segment is uploaded, regardless of how much data follows it; -1 for never. */
     public long copyAfterMs(TopicConfig topic) {
         return lagMs == UNLIMITED ? localRetentionMs(topic) : lagMs;
     }
 
-    /** Size of what is behind a full segment at which it is copied, however new it is; -1 for never. */
+    /** The amount of data after a closed segment at which it is uploaded, regardless of its age; -1 for never. */
     public long copyAfterBytes(TopicConfig topic) {
         return lagBytes == UNLIMITED ? localRetentionBytes(topic) : lagBytes;
     }
 
-    /** Age at which segments go from the disks that are copied, or all where nothing is copied any more; -1 for never. */
+    /**
+     * The age at which uploaded segments, or all segments if uploads are disabled, are deleted locally; -1 for never.
+     */
     public long localRetentionMs(TopicConfig topic) {
         return enabled && !copyDisabled && retentionMs != AS_EVERYWHERE ? retentionMs : topic.retentionMs();
     }
 
-    /** Size above which they go; -1 for never. */
+    /** The size above which segments are deleted locally; -1 for never. */
     public long localRetentionBytes(TopicConfig topic) {
         return enabled && !copyDisabled && retentionBytes != AS_EVERYWHERE ? retentionBytes : topic.retentionBytes();
     }
 
-    /** Why these settings cannot be a topic's; empty when they can, or when nothing of it goes to the store. */
+    /**
+     * Returns an error message if these settings are invalid for the topic, or empty if they are valid or it is not
+     * tiered.
+     */
     Optional<String> complaint(TopicConfig topic, boolean hasStore) {
         if (!enabled) {
             return Optional.empty();
@@ -96,7 +102,7 @@ public record TierSettings(
                         later("remote.copy.lag.bytes", lagBytes, "local.retention.bytes", localRetentionBytes(topic)));
     }
 
-    /** Why these settings cannot follow others; empty when they can. */
+    /** Returns an error message if the change from {@code before} to these settings is not allowed, otherwise empty. */
     public Optional<String> complaintAfter(TierSettings before) {
         return before.enabled && !enabled && !deleteOnDisable
                 ? Optional.of(
@@ -106,7 +112,7 @@ public record TierSettings(
                 : Optional.empty();
     }
 
-    /** Without copies the disks have all there is. */
+    /** With uploads disabled, local retention must equal total retention. */
     private Optional<String> other(String localName, long local, String name, long whole) {
         return copyDisabled && local != AS_EVERYWHERE && local != whole
                 ? Optional.of(

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Effective settings of one topic, by Kafka's names: the topic's own overrides over the broker's defaults. Immutable;
+ * The effective configs of one topic, under Kafka's names: its overrides on top of the broker's defaults. Immutable;
  * values are parsed once. Two configs with the same effective values are equal.
  */
 public final class TopicConfig {
@@ -27,19 +27,19 @@ public final class TopicConfig {
         this.tier = broker.hasRemoteStore() ? settings.tier() : settings.tier().withoutStore();
     }
 
-    /** A topic without overrides on a broker without configuration. */
+    /** Returns the config of a topic without overrides on a broker with the default configuration. */
     public static TopicConfig defaults() {
         return DEFAULTS;
     }
 
-    /** A topic's overrides, already validated, over a broker's settings. */
+    /** Applies a topic's validated overrides on top of the broker's configs. */
     public static TopicConfig of(BrokerConfig broker, Map<String, String> overrides) {
         return new TopicConfig(broker, overrides);
     }
 
     /**
-     * This config with one more override, for example {@code with("segment.bytes", "1048576")}. The type is checked, the
-     * bounds are not: tests may want tiny segments.
+     * Returns a copy with one more override, for example {@code with("segment.bytes", "1048576")}. The type is checked
+     * but the bounds are not, so that tests can use tiny segments.
      */
     public TopicConfig with(String key, String value) {
         Map<String, String> copy = new HashMap<>(overrides);
@@ -47,7 +47,7 @@ public final class TopicConfig {
         return new TopicConfig(broker, copy);
     }
 
-    /** Why these overrides cannot be set on a topic of this broker, as a sentence; empty when they can. */
+    /** Validates topic overrides against this broker and returns an error message, or empty if they are valid. */
     public static Optional<String> complaint(BrokerConfig broker, Map<String, String> overrides) {
         for (Map.Entry<String, String> override : overrides.entrySet()) {
             Optional<String> complaint = ConfigTable.TOPIC.complaint(override.getKey(), override.getValue());
@@ -63,7 +63,7 @@ public final class TopicConfig {
         return config.settings.tier().complaint(config, broker.hasRemoteStore());
     }
 
-    /** Every key that is listed or set with its value and where it comes from, in the order of the table. */
+    /** Returns every listed or set key with its value and source, in table order. */
     public List<ConfigValue> describe() {
         return ConfigTable.TOPIC.keys().stream()
                 .filter(key -> !key.hidden() || overrides.containsKey(key.name()))
@@ -101,7 +101,7 @@ public final class TopicConfig {
         return settings.retentionBytes();
     }
 
-    /** Whether groups may write the records that they give up to this topic. */
+    /** Whether groups may use this topic as a DLQ. */
     public boolean takesDeadLetters() {
         return settings.takesDeadLetters();
     }
@@ -110,12 +110,15 @@ public final class TopicConfig {
         return settings.cleanupPolicy().contains("delete");
     }
 
-    /** Never where copies in the object store keep every record, whatever has become of the nodes' default. */
+    /**
+     * Always false for a tiered topic, whose remote segments keep every record, even if the broker default has changed
+     * to compact.
+     */
     public boolean cleanupCompact() {
         return asksForCompaction() && !tier.enabled();
     }
 
-    /** Whether {@code cleanup.policy} has {@code compact}, by itself or by the default. */
+    /** Whether {@code cleanup.policy} includes {@code compact}, through an override or the default. */
     public boolean asksForCompaction() {
         return settings.cleanupPolicy().contains("compact");
     }
@@ -144,7 +147,7 @@ public final class TopicConfig {
         return settings.maxMessageBytes();
     }
 
-    /** Bound for batches that the broker has to decompress. */
+    /** The size limit for batches that the broker must decompress. */
     public int maxDecompressedMessageBytes() {
         return settings.maxDecompressedMessageBytes();
     }
@@ -153,7 +156,7 @@ public final class TopicConfig {
         return settings.minInsyncReplicas();
     }
 
-    /** The least acks that a producer's counts as; -1 for all. */
+    /** The minimum acks. A producer's weaker setting is raised to it; -1 means all. */
     public short acksMin() {
         return settings.acksMin();
     }
@@ -166,7 +169,7 @@ public final class TopicConfig {
         return settings.flushMs();
     }
 
-    /** Whether acks=all waits for the disk (DESIGN promise 1); true unless the topic opts out. */
+    /** Whether acks=all waits for fsync. True unless the topic opts out. */
     public boolean flushBeforeAck() {
         return settings.flushBeforeAck();
     }
@@ -176,7 +179,7 @@ public final class TopicConfig {
         return settings.compressionType();
     }
 
-    /** Level for the codec {@code compressionType} names; -1 where the codec has none. */
+    /** The level for the codec named by {@code compressionType}; -1 if the codec has no levels. */
     public int compressionLevel() {
         return settings.compressionLevel();
     }
@@ -198,27 +201,30 @@ public final class TopicConfig {
         return settings.uncleanLeaderElectionEnable();
     }
 
-    /** Replicas to which this node, as a leader, sends no faster than its rate while they are out of sync. */
+    /** The replicas to which this broker, as leader, throttles replication while they are out of sync. */
     public ThrottledReplicas leaderThrottled() {
         return settings.leaderThrottled();
     }
 
-    /** Replicas that copy no faster than their node's rate while they are out of sync. */
+    /** The replicas whose fetches are throttled to their broker's rate while they are out of sync. */
     public ThrottledReplicas followerThrottled() {
         return settings.followerThrottled();
     }
 
-    /** What of the topic goes to the object store: nothing on a node that has none, whatever a Kafka or another node has set. */
+    /**
+     * The tiered storage configs. Always disabled on a broker without remote storage, even if Kafka or another broker
+     * enabled them.
+     */
     public TierSettings tier() {
         return tier;
     }
 
-    /** What is wanted of the schemas that records name. */
+    /** The schema validation configs. */
     public SchemaChecks schemaChecks() {
         return settings.schemaChecks();
     }
 
-    /** How the topic is a table. */
+    /** The configs that materialize the topic as a table. */
     public TableSettings table() {
         return settings.table();
     }

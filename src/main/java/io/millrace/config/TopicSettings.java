@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** The parsed values behind a {@link TopicConfig}, so that no request parses or looks up anything. Immutable. */
+/** The parsed values of a {@link TopicConfig}, so that requests need no parsing or lookups. Immutable. */
 record TopicSettings(
         int segmentBytes,
         long segmentMs,

@@ -6,13 +6,19 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** What looks like a comment behind a value, and is part of it: so Java reads properties, and Kafka with it. Stateless. */
+/**
+ * Detects values that appear to end in a comment. Java properties, and therefore Kafka, treat such text as part of the
+ * value. Stateless.
+ */
 final class TrailingComments {
     private static final Pattern COMMENT = Pattern.compile("(^|\\s)#");
 
     private TrailingComments() {}
 
-    /** A sentence about the keys whose values end so; empty when there are none. Names no value, as one may be a password. */
+    /**
+     * Returns a warning that names the affected keys, or empty if there are none. Values are omitted because they may
+     * be passwords.
+     */
     static Optional<String> remark(Map<String, String> values) {
         String names = values.entrySet().stream()
                 .filter(entry -> COMMENT.matcher(entry.getValue()).find())

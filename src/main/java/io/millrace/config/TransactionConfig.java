@@ -4,10 +4,10 @@ import io.millrace.config.GroupConfig.InternalTopic;
 import java.util.OptionalInt;
 
 /**
- * Settings of transactions, typed. Immutable.
+ * Typed transaction configs. Immutable.
  *
- * @param idExpirationMs after which an unused transactional id is forgotten
- * @param loadBufferBytes how much of a log is replayed in one go
+ * @param idExpirationMs the time after which an unused transactional ID expires
+ * @param loadBufferBytes the read size when replaying a log
  */
 public record TransactionConfig(
         int coordinatorInstances,

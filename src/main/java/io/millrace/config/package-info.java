@@ -1,6 +1,6 @@
 /**
- * Typed and validated settings of a broker, a topic and a group, and the layers that they come from. Pure. May use
- * common and config.key.
+ * Typed and validated broker, topic and group configs, and the layers that they are resolved from. Pure. May use common
+ * and config.key.
  */
 @NullMarked
 package io.millrace.config;

@@ -9,8 +9,8 @@ import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 
 /**
- * One log line as a JSON object: {@code time} in UTC, {@code level}, {@code logger}, {@code thread}, {@code message}, and
- * {@code error} with {@code stack} when the code that logs gave an exception. Immutable.
+ * Formats a log event as a JSON object: {@code time} in UTC, {@code level}, {@code logger}, {@code thread}, {@code
+ * message}, and {@code error} and {@code stack} if the event has an exception. Immutable.
  */
 final class JsonLogLine extends LayoutBase<ILoggingEvent> {
     @Override
@@ -26,6 +26,6 @@ final class JsonLogLine extends LayoutBase<ILoggingEvent> {
             line.put("error", thrown.getClassName() + ": " + thrown.getMessage())
                     .put("stack", ThrowableProxyUtil.asString(thrown));
         }
-        return OneLine.of(line.encode()) + "\n"; // JSON writes what is left of these in the same way.
+        return OneLine.of(line.encode()) + "\n"; // The added escapes are valid JSON.
     }
 }

@@ -12,8 +12,8 @@ import java.nio.charset.StandardCharsets;
 import org.slf4j.Logger;
 
 /**
- * Sets Logback up without a file: everything to standard error in the form of {@link LogLine}. Found by Logback through
- * {@code META-INF/services}; costs a few milliseconds where an XML file costs a hundred.
+ * Configures Logback programmatically: all output goes to standard error in the {@link LogLine} format. Logback
+ * discovers it through {@code META-INF/services}. It takes a few milliseconds, where an XML file takes a hundred.
  */
 @ConfiguratorRank(ConfiguratorRank.CUSTOM_HIGH_PRIORITY)
 public final class LogConfigurator extends ContextAwareBase implements Configurator {
@@ -42,19 +42,19 @@ public final class LogConfigurator extends ContextAwareBase implements Configura
         root.setLevel(level);
         root.addAppender(appender);
         if (level.isGreaterOrEqual(Level.INFO)) {
-            // The client library repeats each failed connection attempt; commands say it once, in a sentence.
+            // The client library logs every failed connection attempt; commands report the failure once.
             context.getLogger("org.apache.kafka").setLevel(Level.ERROR);
             context.getLogger("org.apache.kafka.clients").setLevel(Level.OFF);
             // It logs a stack trace for a missing key store, and then throws the same error.
             context.getLogger("org.apache.kafka.common.security.ssl.DefaultSslEngineFactory")
                     .setLevel(Level.OFF);
             context.getLogger("io.netty").setLevel(Level.WARN);
-            context.getLogger("com.hazelcast").setLevel(Level.ERROR); // What matters of it is said in our own words.
+            context.getLogger("com.hazelcast").setLevel(Level.ERROR); // We log the relevant events ourselves.
             context.getLogger("io.millrace.cluster.hazelcast.SeedJoiner")
-                    .setLevel(Level.ERROR); // Hazelcast's words, too.
-            context.getLogger("com.networknt").setLevel(Level.OFF); // Who sends a broken schema is told.
+                    .setLevel(Level.ERROR); // Also logs Hazelcast's messages.
+            context.getLogger("com.networknt").setLevel(Level.OFF); // Schema errors go to the client.
         }
-        // Vert.x registers a gauge again with each handler of its event bus, which changes nothing.
+        // Vert.x re-registers a gauge for each event bus handler, which is harmless.
         context.getLogger("io.micrometer.core.instrument.MeterRegistry").setLevel(Level.ERROR);
         return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
     }

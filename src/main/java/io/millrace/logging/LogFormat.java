@@ -1,9 +1,9 @@
 package io.millrace.logging;
 
-/** The form of log lines. */
+/** The log output format. */
 public enum LogFormat {
-    /** For people. */
+    /** Human-readable text. */
     TEXT,
-    /** One JSON object on each line, for programs. */
+    /** One JSON object per line. */
     JSON
 }

@@ -4,7 +4,10 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.LayoutBase;
 
-/** The form of log lines that is chosen now. Thread-safe because the choice is one volatile reference. */
+/**
+ * A layout that delegates to the currently selected log format. Thread-safe because the selection is one volatile
+ * reference.
+ */
 final class LogLayout extends LayoutBase<ILoggingEvent> {
     private static volatile LogFormat chosen = LogFormat.TEXT;
 
@@ -15,7 +18,7 @@ final class LogLayout extends LayoutBase<ILoggingEvent> {
         this.text = new LogLine(logged);
     }
 
-    /** Chooses for all loggers of this process. */
+    /** Selects the format for all loggers in this process. */
     static void choose(LogFormat format) {
         chosen = format;
     }

@@ -4,7 +4,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** How much is logged, from least to most. */
+/** Log levels, from least to most verbose. */
 public enum LogLevel {
     ERROR,
     WARN,
@@ -12,7 +12,7 @@ public enum LogLevel {
     DEBUG,
     TRACE;
 
-    /** The level of that name in any case; empty when there is none. */
+    /** Parses a level name case-insensitively, or returns empty if it is unknown. */
     public static Optional<LogLevel> of(String name) {
         String wanted = name.trim().toUpperCase(Locale.ROOT);
         return Stream.of(values()).filter(level -> level.name().equals(wanted)).findFirst();

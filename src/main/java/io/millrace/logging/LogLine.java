@@ -15,11 +15,12 @@ import java.util.Locale;
 import java.util.concurrent.RejectedExecutionException;
 
 /**
- * One log line: {@code 2026-11-23 09:03:04.125 INFO  LogManager: message}, in local time, with the logger's short name; a
- * stack trace follows only when the code that logs gave one, and not for a lost connection that Vert.x tells of, for what
- * Vert.x or Netty still have for a part that stops, or for what Hazelcast met in its own threads: that is everyday life of
- * several nodes, and one line, unless the process logs at debug. No message can begin a line or steer a terminal, whoever wrote it and
- * whoever logs it. Immutable.
+ * Formats a log event as text, in local time and with the logger's short name: {@code 2026-11-23 09:03:04.125 INFO
+ * LogManager: message}. Messages are escaped, so none can start a new line or send terminal control codes. Immutable.
+ *
+ * <p>A stack trace follows if the event has an exception. Unless the level is debug, it is omitted for errors that are
+ * routine in a cluster: lost connections reported by Vert.x, Vert.x or Netty tasks for a component that is stopping,
+ * and exceptions in Hazelcast's own threads.
  */
 final class LogLine extends LayoutBase<ILoggingEvent> {
     private static final DateTimeFormatter TIME =
@@ -28,9 +29,9 @@ final class LogLine extends LayoutBase<ILoggingEvent> {
     private final boolean allTraces;
 
     /**
-     * The form of lines at a level.
+     * Creates the layout for a log level.
      *
-     * @param logged how much is logged: at debug and below every stack trace is whole
+     * @param logged the log level; at debug and below, all stack traces are printed in full
      */
     LogLine(Level logged) {
         this.allTraces = Level.DEBUG.isGreaterOrEqual(logged);

@@ -6,7 +6,10 @@ import io.millrace.common.text.OneLine;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** An exception whose messages, and those of its causes, are one line each: they often repeat what a client has sent. Immutable. */
+/**
+ * Wraps an exception so that its message and those of its causes are one line each, because they often contain client
+ * input. Immutable.
+ */
 record OneLineThrown(IThrowableProxy thrown) implements IThrowableProxy {
     private static @Nullable IThrowableProxy of(@Nullable IThrowableProxy thrown) {
         return thrown == null ? null : new OneLineThrown(thrown);

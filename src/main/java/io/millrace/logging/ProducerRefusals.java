@@ -13,9 +13,9 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.Marker;
 
 /**
- * Hears why brokers refuse what producers of this process send, until it is closed. The client library tries again until its
- * time is up, then tells its caller of the time alone: the reason is only in its log, and only where warnings are logged.
- * Thread-safe because all it has is volatile.
+ * Captures, until closed, the errors with which brokers reject this process's produce requests. The client library
+ * retries until it times out and then reports only the timeout; the broker's error appears only in its log, at warn
+ * level. Thread-safe because all state is volatile.
  */
 public final class ProducerRefusals extends TurboFilter implements AutoCloseable {
     static final String SPEAKER = "org.apache.kafka.clients.producer.internals.Sender";
@@ -29,7 +29,7 @@ public final class ProducerRefusals extends TurboFilter implements AutoCloseable
         this.loggers = loggers;
     }
 
-    /** Begins to listen. */
+    /** Starts capturing errors. */
     public static ProducerRefusals listen() {
         LoggerContext loggers = (LoggerContext) LoggerFactory.getILoggerFactory();
         ProducerRefusals refusals = new ProducerRefusals(loggers);
@@ -37,7 +37,7 @@ public final class ProducerRefusals extends TurboFilter implements AutoCloseable
         return refusals;
     }
 
-    /** Kafka's name of the last error; empty when there was none. */
+    /** Returns the Kafka error name of the last error, or empty if there was none. */
     public Optional<String> last() {
         return Optional.ofNullable(last);
     }
@@ -54,7 +54,7 @@ public final class ProducerRefusals extends TurboFilter implements AutoCloseable
             return FilterReply.NEUTRAL;
         }
         if (message == null) {
-            return FilterReply.ACCEPT; // It only asks whether warnings are logged, and must go on to say this one.
+            return FilterReply.ACCEPT; // Only a level check; it must pass for the warning to be logged.
         }
         Matcher reason = REASON.matcher(message);
         if (reason.find()) {

@@ -8,8 +8,9 @@ import ch.qos.logback.core.spi.FilterReply;
 import java.util.concurrent.RejectedExecutionException;
 
 /**
- * Leaves out what Netty says of sockets that close when their worker has been stopped already. Vert.x gives a connection of its
- * event bus to the worker that first needed it, and closes it after that worker, at every stop of a node: nothing waits for it.
+ * Filters out Netty's messages about sockets that close after their worker has stopped. Vert.x binds an event bus
+ * connection to the first worker that needs it, and closes it after that worker at every broker shutdown. Nothing waits
+ * for that close.
  */
 final class StoppedWorkers extends Filter<ILoggingEvent> {
     private static final String SPEAKER = "io.netty.channel.AbstractChannelHandlerContext";

@@ -1,5 +1,6 @@
 /**
- * Log set-up in code: one line format, no configuration file to parse at start. Depends on Logback and SLF4J only.
+ * Programmatic logging setup: one line format, and no configuration file to parse at startup. Depends on Logback and
+ * SLF4J only.
  */
 @NullMarked
 package io.millrace.logging;

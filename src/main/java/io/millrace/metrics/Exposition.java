@@ -6,29 +6,29 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Figures at one moment, family by family, before anybody turns them into a format. Confined to one scrape. Invariant: no family
- * is begun twice, for all samples of one must stand together.
+ * A format-independent snapshot of metrics, grouped by family. Confined to one scrape. Invariant: no family is started
+ * twice, because its samples must be contiguous.
  */
 public final class Exposition {
     private final List<Family> families = new ArrayList<>();
     private final Set<String> names = new HashSet<>();
 
-    /** A figure with its samples. Immutable once everything is added. */
+    /** A metric family with its samples. Immutable once all samples are added. */
     public record Family(String name, boolean counter, String help, List<Sample> samples) {}
 
     /**
-     * One value.
+     * One sample.
      *
-     * @param labels names and values in turn
+     * @param labels alternating names and values
      */
     public record Sample(double value, List<String> labels) {}
 
-    /** Begins a family that only grows; its name ends in {@code _total}. */
+    /** Starts a counter family. Its name ends in {@code _total}. */
     public Exposition counter(String name, String help) {
         return begin(name, true, help);
     }
 
-    /** Begins a family that goes up and down. */
+    /** Starts a gauge family. */
     public Exposition gauge(String name, String help) {
         return begin(name, false, help);
     }
@@ -41,13 +41,13 @@ public final class Exposition {
         return this;
     }
 
-    /** Adds a value of the family; labels are names and values in turn. */
+    /** Adds a sample to the current family. Labels are alternating names and values. */
     public Exposition sample(double value, String... labels) {
         families.get(families.size() - 1).samples().add(new Sample(value, List.of(labels)));
         return this;
     }
 
-    /** As the other one for whole numbers, of which beyond 2^53 the last digits do not count. */
+    /** Adds an integer sample. Values above 2^53 lose precision. */
     public Exposition sample(long value, String... labels) {
         return sample((double) value, labels);
     }

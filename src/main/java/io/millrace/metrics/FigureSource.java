@@ -1,6 +1,6 @@
 package io.millrace.metrics;
 
-/** Something that has figures to show. Thread-safe in every implementation: any event loop may ask. */
+/** A source of metrics. Implementations must be thread-safe, because any event loop may call them. */
 @FunctionalInterface
 public interface FigureSource {
     void addTo(Exposition out);

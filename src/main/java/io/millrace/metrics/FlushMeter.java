@@ -2,16 +2,19 @@ package io.millrace.metrics;
 
 import java.util.concurrent.atomic.LongAdder;
 
-/** The group commits of a node: how long they took, and what they made durable. Thread-safe because it consists of adders. */
+/**
+ * Metrics for a broker's group commits: their duration and how much they made durable. Thread-safe because it consists
+ * of adders.
+ */
 public final class FlushMeter {
     private final Latency latency = new Latency();
-    /** Sizes, each byte as if it were a microsecond: buckets that double serve both. */
+    /** Sizes are recorded as one microsecond per byte, since exponential buckets suit both. */
     private final Latency sizes = new Latency();
 
     private final LongAdder bytes = new LongAdder();
     private final LongAdder logs = new LongAdder();
 
-    /** A group of logs is on disk. */
+    /** Records a completed group commit. */
     public void flushed(long tookNanos, long flushedBytes, int logCount) {
         latency.record(tookNanos);
         bytes.add(flushedBytes);
@@ -19,7 +22,7 @@ public final class FlushMeter {
         sizes.record(flushedBytes * 1_000);
     }
 
-    /** The size below which this share of the group commits were, up to a factor of two; 0 when there were none. */
+    /** Returns a quantile of the group commit size, accurate to a factor of two, or 0 if there were no commits. */
     public double sizeQuantileBytes(double quantile) {
         return sizes.quantileMs(quantile) * 1_000;
     }
@@ -32,7 +35,7 @@ public final class FlushMeter {
         return bytes.sum();
     }
 
-    /** Logs that were flushed; one that was in two groups counts twice. */
+    /** Returns the number of log flushes. A log that was in two group commits counts twice. */
     public long logs() {
         return logs.sum();
     }

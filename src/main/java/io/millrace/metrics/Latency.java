@@ -4,8 +4,8 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.LongStream;
 
 /**
- * How long something took, as counts in buckets that double from 1 microsecond to about 18 minutes. Thread-safe because every
- * count is an adder; a reader may see a moment in which some of them have moved and others not.
+ * A latency histogram whose buckets double from 1 microsecond to about 18 minutes. Thread-safe because every count is
+ * an adder, but a reader does not get an atomic snapshot.
  */
 public final class Latency {
     private static final int BUCKETS = 31;
@@ -43,7 +43,7 @@ public final class Latency {
         return quantileMs(counts(), quantile);
     }
 
-    /** How many were recorded in each bucket, the fastest first. */
+    /** Returns the count of each bucket, lowest latency first. */
     long[] counts() {
         long[] counts = new long[BUCKETS];
         for (int index = 0; index < BUCKETS; index++) {

@@ -1,6 +1,6 @@
 package io.millrace.metrics;
 
-/** What a {@link Latency} recorded since it was looked at before. Confined to one looker. */
+/** The values that a {@link Latency} has recorded since the previous read. Confined to one reader. */
 public final class LatencyWindow {
     private final Latency latency;
     private long[] before;

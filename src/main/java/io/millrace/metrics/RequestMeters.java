@@ -6,23 +6,23 @@ import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Requests of clients by the number of their API: how many, how long until their answer was made, and how many failed because of
- * a bug. Thread-safe because its places are filled before it is shared and hold adders.
+ * Client request metrics by API key: the count, the time until the response was ready, and the number of internal
+ * errors. Thread-safe because its slots are filled before publication and hold adders.
  */
 public final class RequestMeters {
     private final @Nullable Meter[] byKey;
 
-    /** Meters for the named APIs; an API that has no name is not counted. */
+    /** Creates meters for the given APIs. Other APIs are not counted. */
     public RequestMeters(List<Api> apis) {
         int length = apis.stream().mapToInt(Api::key).max().orElse(-1) + 1;
         byKey = new Meter[length];
         apis.forEach(api -> byKey[api.key()] = new Meter(api.name()));
     }
 
-    /** An API and its name in figures, as in {@code Produce}. Immutable. */
+    /** An API key and its name in metrics, such as {@code Produce}. Immutable. */
     public record Api(int key, String name) {}
 
-    /** One API. Thread-safe because it consists of adders. */
+    /** The metrics of one API. Thread-safe because it consists of adders. */
     public static final class Meter {
         private final String name;
         private final Latency latency = new Latency();
@@ -45,7 +45,7 @@ public final class RequestMeters {
         }
     }
 
-    /** A request was answered, or came to nothing because of a bug. */
+    /** Records a request that completed or failed with an internal error. */
     public void answered(int apiKey, long tookNanos, boolean bug) {
         if (apiKey < 0 || apiKey >= byKey.length) {
             return;
@@ -59,7 +59,7 @@ public final class RequestMeters {
         }
     }
 
-    /** Times of one API; of an API that is not counted, one that stays empty. */
+    /** Returns the latency histogram of an API. It stays empty for an API that is not counted. */
     public Latency latency(String name) {
         return all().stream()
                 .filter(meter -> meter.name().equals(name))

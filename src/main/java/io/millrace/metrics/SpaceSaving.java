@@ -8,18 +8,18 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The most frequent of many things, counted in bounded memory (the Space-Saving sketch of Metwally, Agrawal and El Abbadi): a
- * newcomer takes the place of the one with the smallest count and begins with that count, which is then its possible error.
- * Confined to its user.
+ * Finds the most frequent items of a stream in bounded memory, using the Space-Saving sketch of Metwally, Agrawal and
+ * El Abbadi. A new item replaces the one with the smallest count and inherits that count, which becomes its error
+ * bound. Not thread-safe.
  *
- * <p>Invariants: counts are never too small, and too large by at most {@link Counted#error}; whatever makes up more than one
- * part in {@code capacity} of all is in the sketch.
+ * <p>Invariants: a count never underestimates, and overestimates by at most {@link Counted#error}. Every item whose
+ * share of the stream exceeds 1/{@code capacity} is in the sketch.
  *
- * @param <T> things, equal when they count as the same
+ * @param <T> the item type; equal items are counted together
  */
 public final class SpaceSaving<T> {
     private final Map<T, Place<T>> places = new HashMap<>();
-    /** A heap: the smallest count is the first. */
+    /** A min-heap ordered by count. */
     private final List<Place<T>> heap = new ArrayList<>();
 
     private final int capacity;
@@ -41,13 +41,13 @@ public final class SpaceSaving<T> {
     }
 
     /**
-     * A thing and how often it came. Immutable.
+     * An item and its estimated count. Immutable.
      *
-     * @param error by how much the count may be too large
+     * @param error the maximum overestimate
      */
     public record Counted<T>(T thing, long count, long error) {}
 
-    /** Counts one more of a thing. */
+    /** Counts one occurrence of an item. */
     public void add(T thing) {
         Place<T> place = places.get(thing);
         if (place == null) {
@@ -73,7 +73,7 @@ public final class SpaceSaving<T> {
         return smallest;
     }
 
-    /** A new place has the count 0, so it belongs to the top. */
+    /** A new slot has count 0, so it belongs at the root. */
     private void rise(Place<T> place) {
         while (place.index > 0) {
             Place<T> parent = heap.get((place.index - 1) / 2);
@@ -109,7 +109,7 @@ public final class SpaceSaving<T> {
         heap.set(other.index, other);
     }
 
-    /** The most frequent things, the most frequent first. */
+    /** Returns the most frequent items in descending order of count. */
     public List<Counted<T>> most(int limit) {
         return heap.stream()
                 .sorted(Comparator.comparingLong((Place<T> place) -> place.count)

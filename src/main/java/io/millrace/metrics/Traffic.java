@@ -2,7 +2,7 @@ package io.millrace.metrics;
 
 import java.util.concurrent.atomic.LongAdder;
 
-/** What went in and out of one partition since this node hosts it. Thread-safe because it consists of adders. */
+/** Traffic counters of one partition since this broker began hosting it. Thread-safe because it consists of adders. */
 public final class Traffic {
     private final LongAdder recordsIn = new LongAdder();
     private final LongAdder bytesIn = new LongAdder();
@@ -26,13 +26,13 @@ public final class Traffic {
         bytesOut.add(bytes);
     }
 
-    /** The counts at this moment. */
+    /** Returns the current counts. */
     public Counts counts() {
         return new Counts(
                 recordsIn.sum(), bytesIn.sum(), appends.sum(), failedAppends.sum(), bytesOut.sum(), fetches.sum());
     }
 
-    /** Counts of one partition or of several together. Immutable. */
+    /** The counts of one partition, or the sum of several. Immutable. */
     public record Counts(long recordsIn, long bytesIn, long appends, long failedAppends, long bytesOut, long fetches) {
         public static final Counts NONE = new Counts(0, 0, 0, 0, 0, 0);
 

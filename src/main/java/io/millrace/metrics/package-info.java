@@ -1,6 +1,6 @@
 /**
- * Figures of a node: counters and latencies that hot paths feed without a lock, an allocation or a look-up by name, and the text
- * in which Prometheus reads them. Pure. May depend on common only.
+ * Broker metrics: counters and latency histograms that hot paths update without locking, allocation or name lookups,
+ * and their exposition for Prometheus. Pure. May depend on common only.
  */
 @NullMarked
 package io.millrace.metrics;

@@ -10,8 +10,8 @@ import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
 
 /**
- * How late event loops run what is due: a verticle on each of them sets a timer and looks how long after its time it runs.
- * Thread-safe because it consists of adders.
+ * Measures event loop lag: a verticle on each event loop sets a timer and records how late it fires. Thread-safe
+ * because it consists of adders.
  */
 public final class EventLoopLag implements FigureSource {
     private static final long INTERVAL_MS = 500;
@@ -23,12 +23,12 @@ public final class EventLoopLag implements FigureSource {
         this.clock = clock;
     }
 
-    /** Looks at so many event loops from now on; their end ends it. */
+    /** Starts measuring this many event loops, until they shut down. */
     public Future<String> watch(Vertx vertx, int eventLoops) {
         return vertx.deployVerticle(Watch::new, new DeploymentOptions().setInstances(eventLoops));
     }
 
-    /** The look at one event loop, which owns it. */
+    /** The probe for one event loop, confined to that loop. */
     private final class Watch extends VerticleBase {
         private long dueNanos;
 

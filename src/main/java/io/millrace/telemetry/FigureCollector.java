@@ -17,9 +17,9 @@ import io.prometheus.metrics.model.snapshots.UnknownSnapshot.UnknownDataPointSna
 import java.util.List;
 
 /**
- * Our figures, gathered anew for each scrape: what hot paths count stays in adders that know nothing of registries. Immutable.
+ * Collects Millrace's metrics on each scrape, so hot paths update plain adders and never touch a registry. Immutable.
  *
- * <p>A counter whose name does not end in {@code _total}, because dashboards know it without, has no type in the text.
+ * <p>A counter whose name lacks the {@code _total} suffix, for compatibility with dashboards, is exposed as untyped.
  */
 final class FigureCollector implements MultiCollector {
     private static final String COUNTER_SUFFIX = "_total";

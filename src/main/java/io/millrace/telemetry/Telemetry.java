@@ -23,21 +23,23 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The figures of one node in Micrometer. Thread-safe because the registry is.
+ * The Micrometer registry of one broker. Thread-safe because the registry is.
  *
- * <p>Vert.x counts HTTP, the event bus, worker pools and verticles. It does not count sockets: that would cost something on every
- * read and write of every Kafka connection, whose figures we have ourselves. No label has a value that a client chooses.
+ * <p>Vert.x reports metrics for HTTP, the event bus, worker pools and verticles. Its socket metrics are disabled,
+ * because they would add overhead to every read and write of the Kafka connections, which have their own metrics. No
+ * label value is controlled by a client.
  */
 public final class Telemetry {
     private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-    /** Listens to the collectors of the JVM until it is closed; made late, for it takes its time. */
+    /** Listens to the JVM's garbage collectors until closed. Created late because it is slow to initialize. */
     private final AtomicReference<@Nullable JvmGcMetrics> collections = new AtomicReference<>();
 
-    /** Vert.x that counts here. */
+    /** Returns a builder for a Vert.x instance that reports to this registry. */
     public VertxBuilder vertx(VertxOptions options) {
         MicrometerMetricsOptions metrics = new MicrometerMetricsOptions()
                 .setEnabled(true)
-                .setRegistryName(UUID.randomUUID().toString()) // Otherwise nodes of one process would share a registry.
+                .setRegistryName(
+                        UUID.randomUUID().toString()) // Otherwise brokers in one process would share a registry.
                 .addDisabledMetricsCategory(MetricsDomain.NET_SERVER)
                 .addDisabledMetricsCategory(MetricsDomain.NET_CLIENT)
                 .addDisabledMetricsCategory(MetricsDomain.DATAGRAM_SOCKET)
@@ -48,7 +50,7 @@ public final class Telemetry {
                 .withMetrics(new MicrometerMetricsFactory(registry));
     }
 
-    /** Adds the figures of the JVM and those of the node; to be called once, when the node is ready. */
+    /** Registers the JVM and broker metrics. Call once, when the broker is ready. */
     public void bind(List<FigureSource> sources) {
         JvmGcMetrics listening = new JvmGcMetrics();
         collections.set(listening);
@@ -63,12 +65,12 @@ public final class Telemetry {
         registry.getPrometheusRegistry().register(new FigureCollector(sources));
     }
 
-    /** Everything, as Prometheus reads it. */
+    /** Returns all metrics in a Prometheus exposition format. */
     public String scrape(String accept) {
         return registry.scrape(accept);
     }
 
-    /** Lets go of what the figures of the JVM hold on to. */
+    /** Releases the resources held by the JVM metrics. */
     public void close() {
         JvmGcMetrics listening = collections.getAndSet(null);
         if (listening != null) {

@@ -1,6 +1,6 @@
 /**
- * Micrometer: one registry for Vert.x's own figures, those of the JVM, and ours, and the text in which Prometheus reads it. The
- * only package that knows Micrometer and Prometheus; whoever wants figures elsewhere adds a registry here. May depend on metrics.
+ * One Micrometer registry for Vert.x, JVM and broker metrics, and its Prometheus exposition. This is the only package
+ * that depends on Micrometer and Prometheus; to export metrics elsewhere, add a registry here. May depend on metrics.
  */
 @NullMarked
 package io.millrace.telemetry;

@@ -109,7 +109,7 @@ public final class TextStream {
                     "it appears to be " + found.charset().name() + ", but has no byte-order mark");
         }
         boolean vague = declared.isEmpty()
-                || declared.get().equals(StandardCharsets.UTF_16) // It may be either of the two.
+                || declared.get().equals(StandardCharsets.UTF_16) // Either byte order.
                 || (textForSure && declared.get().name().startsWith("UTF-"));
         Charset charset =
                 marked || (vague && !found.sure()) ? found.charset() : declared.orElse(StandardCharsets.UTF_8);

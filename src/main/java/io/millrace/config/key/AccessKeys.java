@@ -9,9 +9,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 
-/** Definitions of the keys about access control, with Kafka's names and meaning. */
+/** Defines the access control configs, with Kafka's names and semantics. */
 public final class AccessKeys {
-    /** What Kafka calls its own authorizers: the present one and those before it. */
+    /** The class names of Kafka's built-in authorizers, current and former. */
     private static final Set<String> KAFKAS = Set.of(
             "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
             "kafka.security.authorizer.AclAuthorizer",
@@ -61,7 +61,7 @@ public final class AccessKeys {
                                 + " has no ACLs."));
     }
 
-    /** The principals of a list. People write the type of users in more ways than one. */
+    /** Parses a list of principals, accepting several spellings of the user principal type. */
     public static List<String> principals(String list) {
         return Arrays.stream(list.split(";", -1))
                 .map(String::trim)

@@ -10,7 +10,7 @@ import static io.millrace.config.key.ValueRule.atLeast;
 
 import java.util.List;
 
-/** Definitions of the keys about alerts: when nodes and partitions are worth one, and where all of them go. */
+/** Defines the alert configs: thresholds for broker and partition alerts, and the destinations of all alerts. */
 final class AlertKeys {
     private AlertKeys() {}
 

@@ -13,7 +13,7 @@ import static io.millrace.config.key.ValueRule.someOfInAnyCase;
 
 import java.util.List;
 
-/** Definitions of the keys about the audit trail. */
+/** Defines the audit log configs. */
 final class AuditKeys {
     private AuditKeys() {}
 

@@ -8,7 +8,7 @@ import static io.millrace.config.key.ValueRule.between;
 
 import java.util.List;
 
-/** Definitions of the keys about the work of compaction. */
+/** Defines the log cleaner (compaction) configs. */
 final class CleanerKeys {
     private CleanerKeys() {}
 

@@ -5,7 +5,7 @@ import static io.millrace.config.key.ConfigType.LIST;
 
 import java.util.List;
 
-/** Definitions of the keys of a subscription to figures of clients (KIP-714). */
+/** Defines the configs of a client metrics subscription (KIP-714). */
 final class ClientMetricKeys {
     private ClientMetricKeys() {}
 

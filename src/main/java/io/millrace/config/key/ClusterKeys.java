@@ -13,7 +13,7 @@ import static io.millrace.config.key.ValueRule.oneOfInAnyCase;
 
 import java.util.List;
 
-/** Definitions of the keys about being one of several nodes. */
+/** Defines the cluster membership configs. */
 final class ClusterKeys {
     private ClusterKeys() {}
 

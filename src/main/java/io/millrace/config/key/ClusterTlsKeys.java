@@ -7,7 +7,7 @@ import static io.millrace.config.key.ValueRule.any;
 
 import java.util.List;
 
-/** Definitions of the keys about certificates of one's own between nodes, in the forms of Kafka's {@code ssl.*}. */
+/** Defines the configs for operator-provided inter-broker certificates, in the formats of Kafka's {@code ssl.*}. */
 final class ClusterTlsKeys {
     private ClusterTlsKeys() {}
 

@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Definition of one config key: everything the code base knows about it. Immutable.
+ * The complete definition of one config key. Immutable.
  *
- * @param defaultValue empty for keys that are unset unless somebody sets them
+ * @param defaultValue empty for keys that are unset by default
  * @param synonyms broker keys that this key falls back to, most specific first; for a broker key its own name comes
  *     first
  * @param hidden accepted but not listed, such as Kafka's internal keys for tests
@@ -22,22 +22,22 @@ public record ConfigKey(
         boolean hidden,
         List<Synonym> synonyms,
         String documentation) {
-    /** Where a key may be changed while the node runs. */
+    /** The level at which a key can be updated dynamically. */
     public enum Scope {
-        /** Only at the start of the node. */
+        /** Set only at broker startup. */
         READ_ONLY,
-        /** For one broker or for all. */
+        /** Per broker or cluster-wide. */
         CLUSTER_WIDE,
-        /** On a topic. */
+        /** Per topic. */
         TOPIC,
-        /** On a group. */
+        /** Per group. */
         GROUP
     }
 
     /**
      * A broker key to fall back to, and its unit. Immutable.
      *
-     * @param factor what its value is multiplied with: 3,600,000 from hours to milliseconds
+     * @param factor the multiplier for its value, such as 3,600,000 from hours to milliseconds
      */
     public record Synonym(String name, long factor) {}
 
@@ -78,12 +78,12 @@ public record ConfigKey(
                 name, type, defaultValue, rule, Scope.CLUSTER_WIDE, sensitive, hidden, synonyms, documentation);
     }
 
-    /** A key whose value nobody is told. */
+    /** Marks the key as sensitive, so that its value is never shown. */
     ConfigKey confidential() {
         return new ConfigKey(name, type, defaultValue, rule, scope, true, hidden, synonyms, documentation);
     }
 
-    /** The same key under a name of one port, which falls back to others. */
+    /** Returns this key under a port-specific name, with the given fallbacks. */
     ConfigKey named(String other, List<String> fallbacks) {
         List<Synonym> names = new ArrayList<>(List.of(new Synonym(other, 1)));
         fallbacks.forEach(fallback -> names.add(new Synonym(fallback, 1)));
@@ -104,17 +104,17 @@ public record ConfigKey(
         return new ConfigKey(name, type, defaultValue, rule, scope, sensitive, hidden, longer, documentation);
     }
 
-    /** What values are allowed beyond the type, as the end of "must be"; empty when all are. */
+    /** Describes the valid values as a phrase that follows "must be"; empty if any value of the type is valid. */
     public String allowed() {
         return rule.allowed();
     }
 
-    /** Whether the key may be changed while the node runs. */
+    /** Whether the key can be updated without a restart. */
     public boolean isDynamic() {
         return scope != Scope.READ_ONLY;
     }
 
-    /** Why {@code text} cannot be a value of this key, as a sentence; empty when it can. */
+    /** Validates {@code text} as a value of this key and returns an error message, or empty if it is valid. */
     public Optional<String> complaint(String text) {
         Optional<Object> value = type.parse(text);
         if (value.isEmpty()) {

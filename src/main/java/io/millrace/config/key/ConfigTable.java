@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * All keys of one kind (broker, topic or group) in the order in which they are documented; parsing, listing, documentation and
- * suggestions all derive from it. Immutable.
+ * All keys of one resource type (broker, topic or group) in documentation order. Parsing, listing, documentation and
+ * suggestions are all derived from it. Immutable.
  */
 public final class ConfigTable {
     /** Keys a topic may override. */
@@ -19,10 +19,10 @@ public final class ConfigTable {
     /** Keys a group may override. */
     public static final ConfigTable GROUP = new ConfigTable(GroupOverrideKeys.all());
 
-    /** Keys of a subscription to figures of clients. */
+    /** Keys of a client metrics subscription. */
     public static final ConfigTable CLIENT_METRICS = new ConfigTable(ClientMetricKeys.all());
 
-    /** Keys of a node. */
+    /** Keys of a broker. */
     public static final ConfigTable BROKER = new ConfigTable(
             NodeKeys.all(),
             SocketKeys.all(),
@@ -47,7 +47,7 @@ public final class ConfigTable {
             ClusterTlsKeys.all(),
             MirrorKeys.all());
 
-    /** Keys of a Kafka broker that a node takes and lists, but that have no effect on it. */
+    /** Kafka broker keys that are accepted and listed, but ignored. */
     public static final ConfigTable KAFKA = new ConfigTable(KafkaKeys.all());
 
     private final Map<String, ConfigKey> keys;
@@ -61,18 +61,20 @@ public final class ConfigTable {
         keys = Collections.unmodifiableMap(byName);
     }
 
-    /** A key that admin clients may name for a node: one of ours, or one without effect that they could change on a Kafka. */
+    /**
+     * Finds a key that admin clients may use for a broker: a Millrace key, or an ignored key that is dynamic in Kafka.
+     */
     public static Optional<ConfigKey> ofNode(String name) {
         return BROKER.find(name).or(() -> KAFKA.find(name).filter(ConfigKey::isDynamic));
     }
 
-    /** A key by its name; one of a node also by the names under which single ports have it. */
+    /** Finds a key by name. Broker keys are also found by their port-specific names. */
     public Optional<ConfigKey> find(String name) {
         ConfigKey key = keys.get(name);
         return key == null && this == BROKER ? PortKeys.find(name, keys) : Optional.ofNullable(key);
     }
 
-    /** The keys that environment variables name for single listeners, by variable. */
+    /** Returns the per-listener keys that environment variables refer to, by variable name. */
     public Map<String, String> ofListeners(Map<String, String> variables) {
         return PortKeys.inEnvironment(variables, keys);
     }
@@ -81,12 +83,12 @@ public final class ConfigTable {
         return keys.values();
     }
 
-    /** Why this pair cannot be set, as a sentence; empty when it can. */
+    /** Validates a key and value and returns an error message, or empty if they are valid. */
     public Optional<String> complaint(String name, String value) {
         return find(name).map(key -> key.complaint(value)).orElseGet(() -> Optional.of(unknown(name)));
     }
 
-    /** Sentence about a key that is not in this table, with the nearest one that is. */
+    /** Returns the error message for an unknown key, suggesting the nearest known one. */
     public String unknown(String name) {
         Optional<String> reason = this == BROKER ? KafkaKeys.reason(name) : Optional.empty();
         if (reason.isPresent()) {
@@ -104,7 +106,7 @@ public final class ConfigTable {
         return nearest(name, Math.max(2, name.length() / 3));
     }
 
-    /** The key whose name is nearest, where that is at most {@code maxDistance} letters away. */
+    /** Returns the nearest key name within an edit distance of {@code maxDistance}. */
     public Optional<String> nearest(String name, int maxDistance) {
         return NearNames.nearest(name, keys.keySet(), maxDistance);
     }

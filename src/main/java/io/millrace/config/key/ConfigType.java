@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** How the text of a config value is read; Kafka's types and Kafka's leniency about surrounding blanks. */
+/** The type of a config value. The types, and the tolerance for surrounding whitespace, match Kafka's. */
 public enum ConfigType {
     BOOLEAN("true or false") {
         @Override
@@ -56,7 +56,7 @@ public enum ConfigType {
             return ((List<?>) value).stream().distinct().map(String::valueOf).collect(Collectors.joining(","));
         }
     },
-    /** Shown to nobody, and taken with the blanks around it. */
+    /** Never displayed, and not trimmed. */
     PASSWORD("text") {
         @Override
         Object read(String text) {
@@ -88,20 +88,22 @@ public enum ConfigType {
         return value.toString();
     }
 
-    /** The one spelling of a value that is listed, however it was given: without blanks, signs, capitals that mean nothing. */
+    /**
+     * Returns the canonical form in which a value is listed, without insignificant whitespace, signs or capitalization.
+     */
     public String canonical(String text) {
         return parse(text).map(this::write).orElseGet(text::trim);
     }
 
-    /** The text without blanks that do not belong to it. */
+    /** Removes whitespace that is not part of the value. */
     String trim(String text) {
         return text.trim();
     }
 
     /**
-     * What a person has to write, for error messages.
+     * Describes the expected input, for error messages.
      *
-     * @param allowed what the key allows of that, as {@link ValueRule} says it
+     * @param allowed the valid values, as described by {@link ValueRule}
      */
     String expected(String allowed) {
         if (allowed.isEmpty()) {

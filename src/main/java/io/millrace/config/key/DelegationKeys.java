@@ -8,7 +8,7 @@ import static io.millrace.config.key.ValueRule.atLeast;
 
 import java.util.List;
 
-/** Definitions of the keys about delegation tokens. */
+/** Defines the delegation token configs. */
 final class DelegationKeys {
     private DelegationKeys() {}
 

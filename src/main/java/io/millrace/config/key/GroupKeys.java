@@ -10,7 +10,7 @@ import static io.millrace.config.key.ValueRule.oneOfInAnyCase;
 
 import java.util.List;
 
-/** Definitions of the keys about consumer groups and their committed offsets. */
+/** Defines the configs for consumer groups and committed offsets. */
 final class GroupKeys {
     private GroupKeys() {}
 

@@ -13,7 +13,7 @@ import static io.millrace.config.key.ValueRule.oneOf;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Definitions of the keys that a single group may have of its own: all of Kafka's, for groups of every type. */
+/** Defines the configs that a group can override: all of Kafka's, for every group type. */
 final class GroupOverrideKeys {
     private static final String INTERNAL = "An internal Kafka config that has no effect.";
 
@@ -192,7 +192,7 @@ final class GroupOverrideKeys {
                         .fallsBackTo("group.streams.assignors"));
     }
 
-    /** Kafka takes these too, but lists them only where they are set. */
+    /** Kafka accepts these too, but lists them only if they are set. */
     private static List<ConfigKey> internal() {
         return List.of(
                 group("consumer.assignor.offload.enable", BOOLEAN, "true", any(), INTERNAL)
@@ -219,7 +219,7 @@ final class GroupOverrideKeys {
                         .concealed());
     }
 
-    /** A number that the node has for all groups, under the same name behind {@code group.}. */
+    /** Defines a numeric config whose broker-wide default has the same name with the prefix {@code group.}. */
     private static ConfigKey ofNode(String name, String defaultValue, long least, String documentation) {
         return group(name, INT, defaultValue, atLeast(least), documentation).fallsBackTo("group." + name);
     }

@@ -8,7 +8,7 @@ import io.millrace.common.memory.HeapUse;
 import java.util.Arrays;
 import java.util.List;
 
-/** Definitions of the keys that limit the heap used by each kind of client state. */
+/** Defines the configs that limit the heap used by each kind of client state. */
 final class HeapKeys {
     private HeapKeys() {}
 

@@ -11,7 +11,7 @@ import static io.millrace.config.key.ValueRule.namedAddresses;
 
 import java.util.List;
 
-/** Definitions of the keys about HTTP: address, limits, consumers, figures. */
+/** Defines the HTTP configs: address, limits, consumers and metrics. */
 final class HttpKeys {
     private HttpKeys() {}
 

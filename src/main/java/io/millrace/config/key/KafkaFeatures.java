@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Keys of Kafka's server.properties about what there is not here, and those that Kafka itself has given up. A node takes them from
- * its file or environment without effect, and does not list them. Immutable.
+ * Keys of Kafka's server.properties for features that Millrace lacks or that Kafka has removed. The broker accepts them
+ * from its file or environment, ignores them, and does not list them. Immutable.
  *
- * @param reason a clause that says why they have no effect
- * @param names whole names, and beginnings of names, which end with a dot
+ * @param reason a clause that explains why they are ignored
+ * @param names full names, and prefixes, which end with a dot
  */
 record KafkaFeatures(String reason, List<String> names) {
     private static final List<KafkaFeatures> ALL = List.of(

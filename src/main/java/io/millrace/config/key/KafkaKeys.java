@@ -6,8 +6,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Definitions of the keys of Kafka's server.properties about machinery that works otherwise here: a node takes them from its file
- * or environment and lists them as Kafka does, but they have no effect.
+ * Defines the keys of Kafka's server.properties for internals that work differently in Millrace. The broker accepts
+ * them from its file or environment and lists them as Kafka does, but ignores them.
  */
 public final class KafkaKeys {
     private static final String NO_EFFECT = "Has no effect in Millrace: ";
@@ -124,7 +124,7 @@ public final class KafkaKeys {
                 sasl.kerberos.ticket.renew.window.factor DOUBLE 0.8
                 """));
 
-    /** Those that a Kafka broker lets admin clients change while it runs. Here the change is kept and listed, too. */
+    /** The keys that are dynamic in Kafka. Updates to them are stored and listed here too. */
     private static final Set<String> DYNAMIC = Set.of(
             "background.threads",
             "group.coordinator.cached.buffer.max.bytes",
@@ -140,10 +140,10 @@ public final class KafkaKeys {
             "transaction.partition.verification.enable");
 
     /**
-     * Keys about one piece of machinery.
+     * The keys of one Kafka subsystem.
      *
-     * @param reason a clause that says why they have no effect
-     * @param lines of one key each: name, type, and the default where there is one
+     * @param reason a clause that explains why they are ignored
+     * @param lines one key per line: name, type, and the default if there is one
      */
     private record Machinery(String reason, String lines) {
         private Stream<String[]> rows() {
@@ -171,7 +171,9 @@ public final class KafkaKeys {
                 .toList();
     }
 
-    /** Why this key of a Kafka broker has no effect here, as a clause; empty for keys that Kafka does not have either. */
+    /**
+     * Returns a clause that explains why a Kafka broker key is ignored, or empty if Kafka does not have the key either.
+     */
     public static Optional<String> reason(String name) {
         return ALL.stream()
                 .filter(machinery -> machinery.has(name))

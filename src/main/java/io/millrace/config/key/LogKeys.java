@@ -9,7 +9,7 @@ import static io.millrace.config.key.ValueRule.atLeast;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Definitions of the keys that are defaults for topics, derived from the topic keys, and of those about keeping logs. */
+/** Defines the broker-level topic defaults, which are derived from the topic keys, and the log management configs. */
 final class LogKeys {
     private LogKeys() {}
 
@@ -22,7 +22,7 @@ final class LogKeys {
                 .toList();
     }
 
-    /** The broker key that is the default of a topic key: same type, bounds and meaning, changeable at run time. */
+    /** Derives the dynamic broker key that provides a topic key's default, with the same type, bounds and meaning. */
     private static ConfigKey defaultOf(ConfigKey topicKey) {
         ConfigKey.Synonym first = topicKey.synonyms().get(0);
         ConfigKey key = broker(

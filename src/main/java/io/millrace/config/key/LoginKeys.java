@@ -13,7 +13,7 @@ import static io.millrace.config.key.ValueRule.between;
 
 import java.util.List;
 
-/** Definitions of the keys about logins. Each may also be set for one listener alone: see {@link PortKeys}. */
+/** Defines the authentication configs. Each can also be set per listener; see {@link PortKeys}. */
 final class LoginKeys {
     private LoginKeys() {}
 

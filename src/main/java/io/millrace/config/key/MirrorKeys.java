@@ -6,7 +6,7 @@ import static io.millrace.config.key.ValueRule.any;
 
 import java.util.List;
 
-/** Keys of a node that copies topics of other clusters. */
+/** Defines the broker configs for mirroring topics from other clusters. */
 final class MirrorKeys {
     private MirrorKeys() {}
 

@@ -13,7 +13,7 @@ import static io.millrace.config.key.ValueRule.oneOf;
 
 import java.util.List;
 
-/** Definitions of the keys about the node itself: identity, addresses, directories, topics in general. */
+/** Defines the basic broker configs: identity, addresses, directories and general topic behavior. */
 public final class NodeKeys {
     public static final String RACK_AWARE = "org.apache.kafka.common.replica.RackAwareReplicaSelector";
     private static final String LEADER = "org.apache.kafka.common.replica.LeaderSelector";

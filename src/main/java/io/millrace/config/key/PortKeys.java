@@ -11,8 +11,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Keys that one port may have for itself: {@code listener.name.<listener>.<key>} as in Kafka, with a mechanism before the key where
- * it is about logins, and {@code http.ssl.…}. What is not set there falls back to the key without the prefix. Stateless.
+ * Resolves port-specific keys: {@code listener.name.<listener>.<key>} as in Kafka, with the mechanism before the key
+ * for SASL configs, and {@code http.ssl.…}. An unset key falls back to the key without the prefix. Stateless.
  */
 public final class PortKeys {
     public static final String HTTP = "http.";
@@ -30,7 +30,10 @@ public final class PortKeys {
         return "listener.name." + listener.toLowerCase(Locale.ROOT) + ".";
     }
 
-    /** The definition of a key with a prefix, made from the one without; empty when there is none, or it is the same everywhere. */
+    /**
+     * Derives the definition of a prefixed key from its base key. Returns empty if the base key is unknown or cannot be
+     * set per port.
+     */
     static Optional<ConfigKey> find(String name, Map<String, ConfigKey> keys) {
         if (name.startsWith(HTTP + "ssl.")) {
             return derive(name, List.of(name.substring(HTTP.length())), keys);
@@ -49,7 +52,7 @@ public final class PortKeys {
         return Optional.ofNullable(known).map(key -> key.named(name, fallbacks));
     }
 
-    /** The keys that environment variables name for single listeners, by variable. */
+    /** Returns the per-listener keys that environment variables refer to, by variable name. */
     static Map<String, String> inEnvironment(Map<String, String> variables, Map<String, ConfigKey> keys) {
         List<String> longestFirst = new ArrayList<>(keys.keySet());
         longestFirst.removeIf(key -> !MAY_DIFFER.matcher(key).matches());

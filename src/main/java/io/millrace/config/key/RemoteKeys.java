@@ -15,8 +15,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Definitions of the keys about tiered storage. Those of the object store may also have the names that a widespread plugin for Kafka gives
- * them.
+ * Defines the tiered storage configs. The remote storage configs also accept the names used by a popular Kafka plugin.
  */
 final class RemoteKeys {
     private static final String PLUGIN = "rsm.config.storage.";

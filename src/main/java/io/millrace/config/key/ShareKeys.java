@@ -11,7 +11,7 @@ import static io.millrace.config.key.ValueRule.between;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Definitions of the keys about share groups: what they have without settings of their own, and what they may set. */
+/** Defines the share group configs: broker-wide defaults, and the bounds for group overrides. */
 final class ShareKeys {
     private static final int HOUR_MS = 3_600_000;
 

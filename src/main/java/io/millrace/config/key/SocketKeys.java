@@ -8,7 +8,7 @@ import static io.millrace.config.key.ValueRule.atLeast;
 
 import java.util.List;
 
-/** Definitions of the keys about connections and requests. */
+/** Defines the connection and request configs. */
 final class SocketKeys {
     private static final String INT_MAX = "2147483647";
 

@@ -7,7 +7,7 @@ import static io.millrace.config.key.ValueRule.atLeast;
 
 import java.util.List;
 
-/** Definitions of the keys about streams groups: what they have without settings of their own, and what they may set. */
+/** Defines the streams group configs: broker-wide defaults, and the bounds for group overrides. */
 final class StreamsKeys {
     private StreamsKeys() {}
 

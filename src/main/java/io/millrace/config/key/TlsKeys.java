@@ -12,8 +12,8 @@ import static io.millrace.config.key.ValueRule.someOf;
 import java.util.List;
 
 /**
- * Definitions of the keys about TLS, with Kafka's names and meaning. Each may also be set for one listener alone, or for HTTP: see
- * {@link PortKeys}.
+ * Defines the TLS configs, with Kafka's names and semantics. Each can also be set per listener or for HTTP; see {@link
+ * PortKeys}.
  */
 final class TlsKeys {
     private static final String FORMS =

@@ -14,13 +14,13 @@ import static io.millrace.config.key.ValueRule.between;
 import java.util.List;
 
 /**
- * Definitions of the keys about tokens of an issuer (OAuth, OpenID Connect), with Kafka's names and meaning where Kafka has them. Each
- * may also be set for one listener alone: see {@link PortKeys}.
+ * Defines the OAuth and OpenID Connect configs, with Kafka's names and semantics where Kafka has them. Each can also be
+ * set per listener; see {@link PortKeys}.
  */
 final class TokenKeys {
     private TokenKeys() {}
 
-    /** How people log in to the console at the issuer. */
+    /** Returns the configs for console login through the identity provider. */
     static List<ConfigKey> ofConsole() {
         return List.of(
                 text(

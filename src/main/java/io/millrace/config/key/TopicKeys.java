@@ -21,7 +21,10 @@ import static io.millrace.config.key.ValueRule.subjectStrategy;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Definitions of the keys a topic may override: all of Kafka's, {@code acks.min}, {@code flush.before.ack}, {@code description} and {@code owner}. */
+/**
+ * Defines the configs that a topic can override: all of Kafka's, and Millrace's own, such as {@code acks.min}, {@code
+ * flush.before.ack}, {@code description} and {@code owner}.
+ */
 final class TopicKeys {
     private static final long MS_PER_HOUR = 3_600_000L;
     private static final long MS_PER_MINUTE = 60_000L;

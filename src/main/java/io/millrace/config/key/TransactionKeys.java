@@ -8,7 +8,7 @@ import static io.millrace.config.key.ValueRule.between;
 
 import java.util.List;
 
-/** Definitions of the keys about transactions. */
+/** Defines the transaction configs. */
 final class TransactionKeys {
     private TransactionKeys() {}
 

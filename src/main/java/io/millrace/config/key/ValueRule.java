@@ -11,9 +11,9 @@ import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
 /**
- * What values of a key are allowed beyond its type. Immutable.
+ * A constraint on a config value in addition to its type. Immutable.
  *
- * @param allowed completes the sentence "must be …"; empty when everything is allowed
+ * @param allowed completes the sentence "must be …"; empty if every value is allowed
  */
 public record ValueRule(String allowed, Predicate<Object> holds) {
     private static final String BY_DURATION = "by_duration:";
@@ -55,7 +55,7 @@ public record ValueRule(String allowed, Predicate<Object> holds) {
                 "one of " + String.join(", ", list), value -> list.contains(((String) value).toLowerCase(Locale.ROOT)));
     }
 
-    /** Kafka passes over repeated entries of most lists, but not of this kind. */
+    /** Kafka ignores duplicates in most lists, but rejects them in these. */
     static ValueRule distinctNames() {
         return new ValueRule("a list of unique names", value -> {
             List<?> names = (List<?>) value;
@@ -63,12 +63,12 @@ public record ValueRule(String allowed, Predicate<Object> holds) {
         });
     }
 
-    /** Kafka does not let a group write its dead letters to a topic that looks like one of the cluster's own. */
+    /** Kafka does not allow a DLQ topic whose name looks like an internal topic. */
     static ValueRule notInternalTopic() {
         return new ValueRule("a topic name that does not start with __", value -> !((String) value).startsWith("__"));
     }
 
-    /** Where somebody begins who has no position: the start, the end, or a time ago. */
+    /** An offset reset policy: earliest, latest, or a duration before now. */
     static ValueRule offsetReset() {
         return new ValueRule("earliest, latest or by_duration:PnDTnHnMn.nS", value -> isOffsetReset((String) value));
     }
@@ -79,7 +79,7 @@ public record ValueRule(String allowed, Predicate<Object> holds) {
                 value -> ((List<?>) value).stream().allMatch(part -> isClientMatch((String) part)));
     }
 
-    /** Places on the web with what people call them. */
+    /** A list of {@code NAME=URL} pairs. */
     static ValueRule namedAddresses() {
         return new ValueRule(
                 "a list of NAME=URL pairs, where URL starts with http:// or https://",
@@ -127,14 +127,14 @@ public record ValueRule(String allowed, Predicate<Object> holds) {
                         .stream().allMatch(word -> list.contains(((String) word).toLowerCase(Locale.ROOT))));
     }
 
-    /** Fields in the words of filters. */
+    /** A list of record fields in filter syntax. */
     static ValueRule fields() {
         return new ValueRule(
                 "a list of fields such as value.card, value[\"first name\"], headers.token or key",
                 value -> FieldNames.read((String) value).isPresent());
     }
 
-    /** How serializers of Confluent name subjects: a class, with its package or without. */
+    /** A Confluent subject name strategy, as a simple or fully qualified class name. */
     static ValueRule subjectStrategy() {
         return new ValueRule(
                 "TopicNameStrategy, RecordNameStrategy or TopicRecordNameStrategy, with or without the"
@@ -142,7 +142,7 @@ public record ValueRule(String allowed, Predicate<Object> holds) {
                 value -> ((String) value).matches("([a-z.]+\\.)?(Topic|Record|TopicRecord)NameStrategy"));
     }
 
-    /** For features that a key names but this broker does not have. */
+    /** For keys that enable a feature this broker does not support. */
     static ValueRule onlyFalse(String missing) {
         return new ValueRule("false, because " + missing, Boolean.FALSE::equals);
     }

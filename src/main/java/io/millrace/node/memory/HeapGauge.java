@@ -5,7 +5,7 @@ interface HeapGauge {
     /** The live data above which the garbage collector no longer works efficiently. */
     long capacityBytes();
 
-    /** The live data: what the latest collections left. It may include garbage until a full collection has run. */
+    /** The live data after the latest collections. It may include garbage until a full collection has run. */
     long liveBytes();
 
     /** Long-lived objects, garbage included: an upper bound of the live data that is always current. */
