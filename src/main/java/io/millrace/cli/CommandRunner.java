@@ -52,7 +52,7 @@ import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 /**
- * Runs one command line: finds the command, runs it, and turns whatever goes wrong into one sentence and an exit code.
+ * Runs one command line: finds the command, executes it, and turns any failure into an error message and an exit code.
  * Confined to the thread that calls {@link #run}.
  */
 public final class CommandRunner {
@@ -60,7 +60,7 @@ public final class CommandRunner {
     private final RootCommand root = new RootCommand();
     private final Map<String, Supplier<Object>> commands = new LinkedHashMap<>();
 
-    /** The commands of a program that starts nodes and restores none. */
+    /** Creates a runner that can start brokers but not restore them. */
     public CommandRunner(Console console, NodeStarter starter, Clock clock) {
         this(
                 console,
@@ -99,7 +99,9 @@ public final class CommandRunner {
         commands.put("load-classes", () -> new LoadClassesCommand(starter));
     }
 
-    /** Runs what {@code args} say and returns the exit code: 0 done, 1 failed, 2 not understood. */
+    /**
+     * Runs the command in {@code args} and returns the exit code: 0 for success, 1 for failure, 2 for a usage error.
+     */
     public int run(String... args) {
         int exitCode = commandLine(args).execute(args);
         console.flush();
@@ -108,9 +110,8 @@ public final class CommandRunner {
 
     CommandLine commandLine(String... args) {
         CommandLine line = new CommandLine(root);
-        // Only the named command is registered: the others' classes need not be loaded, which start-up time feels, and
-        // have no logger
-        // before --log-level is known.
+        // Register only the named command. Not loading the others saves startup time, and keeps them from creating
+        // loggers before --log-level is known.
         Optional<String> named = named(args);
         commands.forEach((name, command) -> {
             if (named.isEmpty() || named.get().equals(name)) {
@@ -129,7 +130,7 @@ public final class CommandRunner {
         return line;
     }
 
-    /** The command behind the options that may stand before it; empty when there is none of that name. */
+    /** Returns the command name that follows any global options, or empty if there is no such command. */
     private Optional<String> named(String... args) {
         return Arrays.stream(args)
                 .filter(argument ->
@@ -165,7 +166,7 @@ public final class CommandRunner {
         return ExitCode.USAGE;
     }
 
-    /** Picocli counts arguments, which says little to a person, and has a word twice in one of its sentences. */
+    /** Rewords Picocli's messages, which cite unhelpful argument indexes and in one case repeat a word. */
     private static String misunderstanding(ParameterException e) {
         if (e instanceof UnmatchedArgumentException unmatched) {
             String first = unmatched.getUnmatched().get(0);
@@ -177,7 +178,7 @@ public final class CommandRunner {
         return String.valueOf(e.getMessage()).replace("option option", "option");
     }
 
-    /** Most commands ask the port for Kafka clients, some that for HTTP. */
+    /** Most commands connect to the Kafka port, but some use the HTTP port. */
     private static String otherPort(String option, CommandSpec command) {
         if (option.matches("-b|--bootstrap-server(=.*)?") && command.findOption("--http") != null) {
             return " This command connects to a broker's HTTP port. Use --http host:port.";

@@ -9,7 +9,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
 
-/** The {@code millrace} command itself: options that every command has. Confined to the thread that runs the command. */
+/** The top-level {@code millrace} command, with the global options. Confined to the thread that runs the command. */
 @Command(
         name = "millrace",
         versionProvider = VersionCommand.Provider.class,

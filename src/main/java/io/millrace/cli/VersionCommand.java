@@ -26,7 +26,7 @@ final class VersionCommand implements Callable<Integer> {
         return "Millrace " + BuildVersion.text() + " on Java " + Runtime.version();
     }
 
-    /** Picocli's way to the same line for {@code --version}. */
+    /** Provides the same line to Picocli for {@code --version}. */
     static final class Provider implements IVersionProvider {
         @Override
         public String[] getVersion() {

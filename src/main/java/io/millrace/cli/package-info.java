@@ -1,8 +1,7 @@
 /**
- * The command line: finds the command that is meant. Each noun has its package. May use cli.acl, cli.bench, cli.client,
- * cli.cluster, cli.deadletter, cli.group, cli.mirror, cli.quota, cli.records, cli.role, cli.schema, cli.start, cli.table, cli.terminal, cli.topic,
- * cli.transaction, cli.user, common and
- * logging.
+ * The command-line interface and command dispatch. Each top-level command has its own package. May use cli.acl,
+ * cli.bench, cli.client, cli.cluster, cli.deadletter, cli.group, cli.mirror, cli.quota, cli.records, cli.role,
+ * cli.schema, cli.start, cli.table, cli.terminal, cli.topic, cli.transaction, cli.user, common and logging.
  */
 @NullMarked
 package io.millrace.cli;

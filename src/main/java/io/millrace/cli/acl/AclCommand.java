@@ -7,7 +7,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Group of the commands about access rules. */
+/** Parent of the ACL commands. */
 @Command(name = "acl", synopsisSubcommandLabel = "COMMAND", description = "Manage access control lists (ACLs).")
 public final class AclCommand implements Runnable {
     @Spec

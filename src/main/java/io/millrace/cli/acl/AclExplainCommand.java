@@ -31,7 +31,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Tells whether somebody may do something, and which rule decides that. Works it out from the rules, so it can ask a Kafka too. */
+/**
+ * Reports whether a principal may perform an operation, and which ACL decides it. The ACLs are evaluated on the client,
+ * so this also works against Kafka.
+ */
 @Command(
         name = "explain",
         description = {

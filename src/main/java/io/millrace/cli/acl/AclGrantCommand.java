@@ -23,7 +23,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Makes a rule that allows something, or with {@code --deny} one that refuses it whatever others allow. */
+/** Creates an allow ACL or, with {@code --deny}, a deny ACL, which overrides any allow. */
 @Command(
         name = "grant",
         description = {
@@ -80,7 +80,7 @@ final class AclGrantCommand implements Callable<Integer> {
         return ExitCode.OK;
     }
 
-    /** A rule for a role that nobody has does nothing, which a misspelt name would not show. */
+    /** An ACL for a role without members has no effect, so a misspelled role name would go unnoticed. */
     private void hintAtEmptyRole(Admin admin) throws InterruptedException, ExecutionException {
         AclBindingFilter members = new AclBindingFilter(
                 new ResourcePatternFilter(ResourceType.USER, subject.principal(), PatternType.LITERAL),

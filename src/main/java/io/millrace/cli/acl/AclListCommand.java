@@ -20,7 +20,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** Lists access rules, one a line. */
+/** Lists ACLs, one per line. */
 @Command(name = "list", description = "List all ACLs, or the ACLs of one principal.")
 final class AclListCommand implements Callable<Integer> {
     private final Console console;

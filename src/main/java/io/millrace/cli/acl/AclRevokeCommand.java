@@ -16,7 +16,7 @@ import org.apache.kafka.common.acl.AclPermissionType;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** Removes the rules that allow or refuse something, from whatever address. */
+/** Removes the matching allow or deny ACLs, for all hosts. */
 @Command(
         name = "revoke",
         description = {

@@ -11,7 +11,7 @@ import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 
-/** Access rules as Kafka's clients have them, and as decisions look at them. Stateless. */
+/** Converts the Kafka client's ACL bindings to the form that the authorizer evaluates. Stateless. */
 public final class AclRules {
     private AclRules() {}
 

@@ -4,7 +4,7 @@ import io.millrace.security.access.PrincipalWords;
 import org.apache.kafka.common.resource.ResourcePattern;
 import picocli.CommandLine.Parameters;
 
-/** Who, what and with what: the words that most commands about access rules begin with. Confined to its command. */
+/** The principal, operation and resource arguments shared by most ACL commands. Confined to its command. */
 final class AclSubject {
     @Parameters(
             index = "0",

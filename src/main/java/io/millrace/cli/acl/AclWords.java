@@ -15,7 +15,7 @@ import org.apache.kafka.common.resource.Resource;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 
-/** The words of the commands about access rules, and what they stand for in Kafka's requests. Stateless. */
+/** Maps between the arguments of the ACL commands and Kafka's ACL types. Stateless. */
 final class AclWords {
     private static final String ORDER =
             " The argument order is principal, operation, resource type and name, for example: ann read"
@@ -43,7 +43,7 @@ final class AclWords {
         return type;
     }
 
-    /** Fails for what nobody can do with such a resource: a rule about it would never count. */
+    /** Fails if the operation does not apply to the resource type, since such an ACL would never match. */
     static void requirePossible(AclOperation operation, ResourceType type) {
         int possible = ResourceKind.of(type.code()).orElseThrow().operations();
         if (operation != AclOperation.ALL
@@ -57,7 +57,7 @@ final class AclWords {
         }
     }
 
-    /** A resource by its kind and name; a name that ends with a star means all that begin so. */
+    /** Parses a resource type and name. A trailing asterisk makes it a prefixed pattern. */
     static ResourcePattern pattern(String kind, String name) {
         ResourceType type = type(kind);
         if (type == ResourceType.CLUSTER) {
@@ -80,7 +80,7 @@ final class AclWords {
         return value.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** A rule as a sentence. */
+    /** Describes an ACL as a sentence. */
     static String sentence(AclBinding rule) {
         return RoleMember.of(AclRules.of(rule)).map(RoleMember::toString).orElseGet(() -> permission(rule));
     }

@@ -23,7 +23,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Puts load on a broker, any that speaks Kafka's protocol, and says how it fared: a line each second, then a summary. */
+/** Benchmarks any Kafka-compatible broker. Prints a progress line every second, then a summary. */
 @Command(
         name = "bench",
         description = {
@@ -32,7 +32,6 @@ import picocli.CommandLine.Parameters;
                     + " mode, end-to-end latency is also measured at the consumer."
         })
 public final class BenchCommand implements Callable<Integer> {
-    /** What the load is made of. */
     private static final double DEFAULT_SECONDS = 10;
 
     private static final double YEARS_SECONDS = 1e9;
@@ -174,7 +173,7 @@ public final class BenchCommand implements Callable<Integer> {
         positioned.await();
     }
 
-    /** The consumer goes on until it has what was produced, or until it is clear that it will not. */
+    /** The consumer continues until it has read everything produced, or clearly will not. */
     private void produceAndConsume(BenchRun run) throws InterruptedException {
         LoadLimit consumerLimit =
                 new LoadLimit(clock, records.orElse(Long.MAX_VALUE), durationSeconds() + client.timeoutMs() / 1000.0);

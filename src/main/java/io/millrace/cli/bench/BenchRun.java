@@ -13,7 +13,9 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** The clients of one bench and the lines about them. Confined to the command's thread; each client has its own. */
+/**
+ * The clients and output of one benchmark run. Confined to the command's thread; each client runs on its own thread.
+ */
 final class BenchRun implements AutoCloseable {
     private static final long SECOND_NANOS = 1_000_000_000L;
 
@@ -45,7 +47,7 @@ final class BenchRun implements AutoCloseable {
         clients.add(threads.submit(client));
     }
 
-    /** Returns when every client started so far has ended, printing a line each second; fails as a client failed. */
+    /** Waits for all started clients, printing a line every second. Throws if a client failed. */
     void awaitClients() throws InterruptedException, ExecutionException {
         for (Future<?> client : clients) {
             while (!hasEnded(client, lastLineNanos + SECOND_NANOS - clock.nowNanos())) {
@@ -72,7 +74,7 @@ final class BenchRun implements AutoCloseable {
         meters.forEach(meter -> console.note(meter.progress(seconds)));
     }
 
-    /** Prints the summary lines; true when nothing failed. */
+    /** Prints the summary and returns true if nothing failed. */
     boolean summarize() {
         double seconds = (clock.nowNanos() - startNanos) / 1e9;
         meters.forEach(meter -> console.say(meter.summary(seconds)));

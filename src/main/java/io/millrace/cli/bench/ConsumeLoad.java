@@ -13,7 +13,7 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
-/** One consumer that reads all partitions until its limit. Confined to the thread that runs it. */
+/** One consumer that reads all partitions until its limit is reached. Confined to the thread that runs it. */
 final class ConsumeLoad implements Runnable {
     private final Map<String, Object> properties;
     private final String topic;
@@ -24,9 +24,10 @@ final class ConsumeLoad implements Runnable {
     private final Clock clock;
 
     /**
-     * A consumer of what there is or, beside a producer of this process, of what comes, with its latency.
+     * Creates a consumer of the existing records or, alongside a producer in this process, of new records, whose
+     * latency it measures.
      *
-     * @param positioned counted down once the consumer stands where it starts
+     * @param positioned counted down once the consumer is at its start position
      */
     ConsumeLoad(
             Map<String, Object> properties,

@@ -4,11 +4,11 @@ import io.millrace.common.Invariants;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /**
- * Counts of latencies in buckets whose width grows with the value, so that a percentile is off by less than 1 % at any
- * magnitude. Thread-safe because each bucket is an atomic counter; a percentile read meanwhile is a close estimate.
+ * A log-linear latency histogram, whose percentiles are accurate to 1 % at any magnitude. Thread-safe because each
+ * bucket is an atomic counter; a percentile read during updates is a close estimate.
  *
- * <p>Values below 2^7 have a bucket each; above, every power of two is cut into 2^7 buckets. Up to 2^42 ns, 73 minutes;
- * longer values count as that.
+ * <p>Values below 2^7 have one bucket each. Above that, every power of two is split into 2^7 buckets. Values are
+ * clamped to 2^42 ns (73 minutes).
  */
 final class LatencyHistogram {
     private static final int SUB_BUCKET_BITS = 7;

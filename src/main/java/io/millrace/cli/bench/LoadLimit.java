@@ -4,7 +4,7 @@ import io.millrace.common.Clock;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
-/** When a load is over: so many records, or so long. Thread-safe because its counter is atomic. */
+/** The stop condition of a load: a record count or a duration. Thread-safe because its counter is atomic. */
 final class LoadLimit {
     private final Clock clock;
     private final long deadlineNanos;
@@ -18,7 +18,7 @@ final class LoadLimit {
         this.deadlineNanos = clock.nowNanos() + (long) (seconds * 1e9);
     }
 
-    /** Takes the right to one more record; false once the load is over. */
+    /** Claims one more record. Returns false once the limit is reached. */
     boolean take() {
         return !isOver() && taken.getAndIncrement() < maxRecords;
     }
@@ -28,7 +28,7 @@ final class LoadLimit {
         return takenNow >= maxRecords || takenNow >= total.getAsLong() || clock.nowNanos() - deadlineNanos >= 0;
     }
 
-    /** Ends the load with a total that somebody else comes to know; until then the supplier gives a huge number. */
+    /** Limits the load to a total that is determined later. Until then, the supplier returns a very large number. */
     void endWith(LongSupplier laterTotal) {
         total = laterTotal;
     }

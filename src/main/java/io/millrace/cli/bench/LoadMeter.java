@@ -7,7 +7,10 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
-/** What one side of a load has done so far. Thread-safe because its counters are; many clients feed it, one prints it. */
+/**
+ * Progress counters for the produce or consume side of a load. Many clients update it and one thread prints it.
+ * Thread-safe because its counters are.
+ */
 final class LoadMeter {
     private final String verb;
     private final LongAdder records = new LongAdder();
@@ -48,7 +51,7 @@ final class LoadMeter {
         return Optional.ofNullable(firstFailure.get());
     }
 
-    /** What happened since the last call; for the one thread that prints. */
+    /** Returns the progress since the last call. Only the printing thread may call it. */
     String progress(double seconds) {
         long nowRecords = records.sum();
         long nowBytes = bytes.sum();

@@ -4,7 +4,7 @@ import io.millrace.common.Clock;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Spaces sends evenly. After a stall it catches up, so that a slow broker shows as latency rather than as a lower rate.
+ * Spaces sends evenly. It catches up after a stall, so a slow broker shows up as latency rather than as a lower rate.
  * Confined to one producer.
  */
 final class Pace {
@@ -13,14 +13,14 @@ final class Pace {
     private final long startNanos;
     private long sent;
 
-    /** A pace of so many records a second; 0 is as fast as it goes. */
+    /** Creates a pacer for the given rate; 0 means unlimited. */
     Pace(Clock clock, double recordsPerSecond) {
         this.clock = clock;
         this.nanosPerRecord = recordsPerSecond <= 0 ? 0 : 1e9 / recordsPerSecond;
         this.startNanos = clock.nowNanos();
     }
 
-    /** Waits for the next record's turn and returns when that turn was: latency counts from there. */
+    /** Waits until the next record is due and returns its scheduled time, from which latency is measured. */
     long awaitTurn() {
         if (nanosPerRecord == 0) {
             return clock.nowNanos();

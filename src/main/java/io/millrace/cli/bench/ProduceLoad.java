@@ -10,11 +10,12 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /**
- * One producer that writes until its limit. The first eight bytes of each value are the monotonic time of its turn, from
- * which a consumer in the same process knows how long it was under way. Confined to the thread that runs it.
+ * One producer that writes until its limit is reached. The first eight bytes of each value hold its scheduled send time
+ * on the monotonic clock, from which a consumer in the same process computes the end-to-end latency. Confined to the
+ * thread that runs it.
  */
 final class ProduceLoad implements Runnable {
-    /** Smallest value: the time of sending. */
+    /** The minimum value size, which holds just the send time. */
     static final int MIN_VALUE_BYTES = Long.BYTES;
 
     private static final int POOL_BYTES = 1 << 20;
@@ -29,9 +30,9 @@ final class ProduceLoad implements Runnable {
     private final Clock clock;
 
     /**
-     * A producer that is not started yet.
+     * Creates a producer without starting it.
      *
-     * @param running counted down once every record of this producer is acknowledged or failed
+     * @param running counted down once every record of this producer is acknowledged or has failed
      */
     ProduceLoad(
             Map<String, Object> properties,
@@ -80,7 +81,7 @@ final class ProduceLoad implements Runnable {
         });
     }
 
-    /** Letters that compress about as text does; a value is a window of it. */
+    /** Returns letters that compress about as well as text. Each value is a slice of them. */
     private byte[] pool() {
         SplittableRandom random = new SplittableRandom(1);
         byte[] pool = new byte[POOL_BYTES + valueBytes];

@@ -1,6 +1,6 @@
 /**
- * The {@code bench} command: load from producers and consumers, and its latencies. May use cli.client, cli.terminal,
- * common, config and logging.
+ * The {@code bench} command: generates producer and consumer load and measures latency. May use cli.client,
+ * cli.terminal, common, config and logging.
  */
 @NullMarked
 package io.millrace.cli.bench;

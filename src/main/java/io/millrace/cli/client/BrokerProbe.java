@@ -5,12 +5,17 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 
-/** Asks a broker for anything at all: the system takes connections for a frozen process as well. Immutable. */
+/**
+ * Checks that a broker responds to a request. Connecting is not enough, because the OS also accepts connections for a
+ * frozen process. Immutable.
+ */
 public record BrokerProbe(boolean isTls, int withinMs) {
     private static final short API_VERSIONS = 18;
     private static final short NO_CLIENT_ID = -1;
 
-    /** The shortest request that every broker answers before any login: a length, and a header of the first version. */
+    /**
+     * The shortest request that every broker serves before authentication: an ApiVersions v0 size prefix and header.
+     */
     private static final byte[] QUESTION = ByteBuffer.allocate(14)
             .putInt(10)
             .putShort(API_VERSIONS)
@@ -19,7 +24,7 @@ public record BrokerProbe(boolean isTls, int withinMs) {
             .putShort(NO_CLIENT_ID)
             .array();
 
-    /** Whether a broker says something in time; over TLS, whether it takes a connection. */
+    /** Returns whether a broker responds in time. For TLS, checks only that it accepts a connection. */
     public boolean answers(InetSocketAddress address) {
         try (Socket socket = new Socket()) {
             socket.connect(address, withinMs);

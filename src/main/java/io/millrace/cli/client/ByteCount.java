@@ -4,7 +4,7 @@ import io.millrace.config.Quantity;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Reads an option that counts bytes, with the units that settings take: {@code 50MB}. Stateless. */
+/** Parses a byte size option with the same units as configs, such as {@code 50MB}. Stateless. */
 public final class ByteCount implements ITypeConverter<Long> {
     @Override
     public Long convert(String value) {

@@ -39,7 +39,7 @@ public final class ClientConfigErrors {
     private static final Pattern CONSTRUCTION = Pattern.compile("Failed to (create new Kafka|construct [kK]afka).*");
     private static final int MAX_TYPOS = 2;
 
-    /** The settings of one client: those of a file, and over them those of {@code -X}. */
+    /** The settings of one client: those from a file, overridden by {@code -X}. */
     private record Source(String file, Map<String, String> settings, Set<String> overridden) {
         String origin(String key) {
             return overridden.contains(key) ? "-X" : file;
@@ -48,7 +48,7 @@ public final class ClientConfigErrors {
 
     private ClientConfigErrors() {}
 
-    /** The failure to show for what a command has thrown. */
+    /** Returns the failure to display for an exception thrown by a command. */
     public static CommandFailure explain(Throwable thrown, CommandSpec command) {
         CommandFailure general = ClientErrors.explain(thrown);
         List<Throwable> causes = causes(thrown);
@@ -121,7 +121,7 @@ public final class ClientConfigErrors {
                         : Optional.empty());
     }
 
-    /** The setting that an exception is about although its message does not name it. */
+    /** Returns the setting that caused an exception whose message does not name it. */
     private static Optional<String> keyOf(List<Throwable> causes) {
         if (has(causes, UnsupportedSaslMechanismException.class)) {
             return Optional.of(SaslConfigs.SASL_MECHANISM);
@@ -137,7 +137,7 @@ public final class ClientConfigErrors {
                 : Optional.empty();
     }
 
-    /** The setting whose key stands first in a message. */
+    /** Returns the setting whose key appears first in a message. */
     private static Optional<InvalidSetting> named(Map<String, String> settings, String message) {
         String hint = message.contains(" #") ? " A comment in a properties file must be on its own line." : "";
         return settings.keySet().stream()
@@ -148,7 +148,7 @@ public final class ClientConfigErrors {
                 .map(key -> new InvalidSetting(key, message + hint));
     }
 
-    /** The setting with the longest value that stands in a message, such as the name of a class. */
+    /** Returns the setting with the longest value that appears in a message, such as a class name. */
     private static Optional<InvalidSetting> quoted(Map<String, String> settings, String message) {
         return settings.entrySet().stream()
                 .filter(setting -> setting.getValue().length() > 3 && message.contains(setting.getValue()))
@@ -190,7 +190,7 @@ public final class ClientConfigErrors {
         return option == null ? absent : option.getValue();
     }
 
-    /** An unreadable file has its own error, so it has no part in this one. */
+    /** An unreadable file is reported separately, so it is ignored here. */
     private static Map<String, String> read(Path file) {
         try {
             return ClientSettings.meant(PropertiesFile.read(file));

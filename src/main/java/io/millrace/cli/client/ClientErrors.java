@@ -23,11 +23,11 @@ import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
-/** Sentences for what a client, a file or this program itself may throw. */
+/** Translates exceptions from the Kafka client, file I/O or the CLI itself into user-facing messages. */
 public final class ClientErrors {
     private ClientErrors() {}
 
-    /** The failure to show for {@code thrown}: what happened and, where there is something to do, what. */
+    /** Returns the failure to display for {@code thrown}: what happened and, if possible, how to fix it. */
     public static CommandFailure explain(Throwable thrown) {
         Throwable cause = rootOf(thrown);
         if (cause instanceof CommandFailure known) {
@@ -67,8 +67,7 @@ public final class ClientErrors {
         }
         if (cause instanceof AuthorizationException) {
             return "The broker rejected the request: " + sentence(cause)
-                    + (sentence(cause)
-                                    .contains("uthoriz") // Otherwise it is no matter of rights, and the broker says so.
+                    + (sentence(cause).contains("uthoriz") // Otherwise it is not about permissions.
                             ? " Run 'millrace acl explain' to find the missing permission."
                             : "");
         }
@@ -83,9 +82,9 @@ public final class ClientErrors {
     }
 
     /**
-     * As {@link #explain}, for a record that was not written.
+     * Like {@link #explain}, for a record that was not written.
      *
-     * @param refusal Kafka's name of the error that a broker last refused it with, while the client still tried again
+     * @param refusal the name of the last Kafka error that a broker returned while the client was retrying
      */
     public static CommandFailure explainUnwritten(Throwable thrown, Optional<String> refusal) {
         return thrown instanceof TimeoutException && refusal.isPresent()
@@ -96,7 +95,10 @@ public final class ClientErrors {
                 : explain(thrown);
     }
 
-    /** Kafka also counts refused logins, missing rights and old brokers among wrong settings; there the command was understood. */
+    /**
+     * Kafka also classifies authentication, authorization and unsupported version errors as configuration errors, but
+     * they are not usage errors.
+     */
     private static boolean isMisuse(Throwable cause) {
         return cause instanceof InvalidConfigurationException
                 && !(cause instanceof AuthenticationException)
@@ -113,18 +115,18 @@ public final class ClientErrors {
                 + " 'start --listen'. Otherwise, try a longer --timeout.";
     }
 
-    /** What an input/output error says, as the end of a sentence. */
+    /** Describes an I/O error, for use at the end of a sentence. */
     public static String reason(IOException e) {
         if (isWithoutHost(e)) {
             return "unknown host";
         }
         if (e instanceof ConnectException) {
-            return "connection refused"; // The JDK's HTTP client says nothing.
+            return "connection refused"; // The JDK's HTTP client gives no message.
         }
         return Quoted.ended(FileReasons.of(e));
     }
 
-    /** The JDK's HTTP client hides it behind two errors that say nothing. */
+    /** The JDK's HTTP client wraps this cause in two exceptions without messages. */
     private static boolean isWithoutHost(@Nullable Throwable thrown) {
         return thrown instanceof UnresolvedAddressException || (thrown != null && isWithoutHost(thrown.getCause()));
     }

@@ -20,12 +20,12 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.config.ConfigException;
 import picocli.CommandLine.Option;
 
-/** Options of every command that talks to a broker. Confined to its command. */
+/** Options shared by all commands that connect to a broker. Confined to its command. */
 public final class ClientOptions {
     private static final String SERVERS = CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG;
     private static final String USUAL_BROKER = "127.0.0.1:9092";
     private static final int MAX_TIMEOUT_SECONDS = 86_400;
-    /** A broker that is well answers within milliseconds. */
+    /** A healthy broker responds within milliseconds. */
     private static final int PROBE_MS = 2_000;
 
     @Option(
@@ -65,19 +65,19 @@ public final class ClientOptions {
         return timeoutSeconds * 1000;
     }
 
-    /** Settings for any kind of client: what the user gave over what {@code defaults} say. */
+    /** Returns the properties for any client type: the user's settings on top of {@code defaults}. */
     public Map<String, Object> properties(Map<String, Object> defaults) {
         Map<String, Object> merged = ClientSettings.over(defaults, given());
         merged.put(SERVERS, bootstrap());
         return merged;
     }
 
-    /** The HTTP port of a node, or of a schema registry, with the same login and truststore. */
+    /** Returns an HTTP client for a broker or schema registry, with the same credentials and truststore. */
     public NodeHttp http(String address) {
         return new NodeHttp(address, given());
     }
 
-    /** What the user said, in the file and over it. */
+    /** Returns the user's settings: the file plus command-line overrides. */
     private Map<String, String> given() {
         Map<String, String> given =
                 new LinkedHashMap<>(configFile.map(ClientSettings::load).orElse(Map.of()));
@@ -94,7 +94,7 @@ public final class ClientOptions {
         return Admin.create(settings);
     }
 
-    /** The client would spend its whole time on the first broker that takes a connection, be it a frozen one. */
+    /** The client would spend its whole timeout on the first broker that accepts a connection, even a frozen one. */
     private String withoutSilent() {
         List<InetSocketAddress> all = addresses();
         if (all.size() == 1) {
@@ -113,7 +113,7 @@ public final class ClientOptions {
         return (host.contains(":") ? "[" + host + "]" : host) + ":" + address.getPort();
     }
 
-    /** Tells brokers that are there from those that are not. */
+    /** Returns a probe that checks whether a broker responds. */
     public BrokerProbe probe() {
         return new BrokerProbe(
                 given().getOrDefault(CommonClientConfigs.SECURITY_PROTOCOL_CONFIG, "")
@@ -122,9 +122,7 @@ public final class ClientOptions {
                 PROBE_MS);
     }
 
-    /**
-     * Fails at once with a clear sentence when nothing listens: the client itself would retry silently until its timeout.
-     */
+    /** Fails fast with a clear message if nothing is listening. The client would retry silently until its timeout. */
     public void requireReachable() {
         Set<String> refusals = new LinkedHashSet<>();
         for (InetSocketAddress address : addresses()) {
@@ -161,7 +159,7 @@ public final class ClientOptions {
         }
     }
 
-    /** The settings in a properties file of a Kafka client. */
+    /** Loads a Kafka client properties file. */
     public static Map<String, String> load(Path file) {
         return ClientSettings.load(file);
     }

@@ -21,14 +21,14 @@ import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.config.ConfigDef;
 
-/** Settings of a Kafka client as people write them, and as the client wants them. Stateless. */
+/** Normalizes user-written Kafka client settings into the form that the client expects. Stateless. */
 final class ClientSettings {
     private static final String REQUEST = CommonClientConfigs.REQUEST_TIMEOUT_MS_CONFIG;
     private static final String LINGER = ProducerConfig.LINGER_MS_CONFIG;
 
     private ClientSettings() {}
 
-    /** The settings of a file. */
+    /** Loads the settings from a file. */
     static Map<String, String> load(Path file) {
         try {
             LostBackslashes.remark(file).ifPresent(Console.system()::note);
@@ -42,8 +42,8 @@ final class ClientSettings {
     }
 
     /**
-     * The client passes over names in other letters, and would connect without TLS or a login then. Quotation marks, which it takes for a
-     * part of the value, are taken away but from passwords.
+     * Fixes the case of keys, because the client would ignore them and connect without TLS or authentication. Also
+     * strips quotes, which the client treats as part of the value, except from passwords.
      */
     static Map<String, String> meant(Map<String, String> written) {
         if (written.isEmpty()) {
@@ -61,7 +61,7 @@ final class ClientSettings {
         return meant;
     }
 
-    /** The keys of all kinds of Kafka clients. */
+    /** Returns the config keys of all Kafka client types. */
     static Map<String, ConfigDef.Type> types() {
         return Stream.of(ConsumerConfig.configDef(), ProducerConfig.configDef(), AdminClientConfig.configDef())
                 .flatMap(keys -> keys.configKeys().values().stream())
@@ -76,7 +76,10 @@ final class ClientSettings {
         return quoted ? Blanks.strip(value.substring(1, last)) : value;
     }
 
-    /** These over the defaults of a command, whose limits make room for those that were given. */
+    /**
+     * Applies the given settings on top of a command's defaults, raising default timeouts where the given ones require
+     * it.
+     */
     static Map<String, Object> over(Map<String, Object> defaults, Map<String, String> given) {
         Map<String, Object> merged = new LinkedHashMap<>(defaults);
         merged.putAll(given);
@@ -85,7 +88,7 @@ final class ClientSettings {
         return merged;
     }
 
-    /** A client wants its limit for the whole to be no less than that for one request. */
+    /** The client requires its overall timeout to be at least the request timeout. */
     private static void makeRoom(String whole, long besideMs, Map<String, Object> merged, Map<String, String> given) {
         Object wholeMs = merged.get(whole);
         Object requestMs = merged.get(REQUEST);
@@ -99,7 +102,7 @@ final class ClientSettings {
         }
     }
 
-    /** What is no number is the client's to refuse. */
+    /** Non-numeric values are left for the client to reject. */
     private static long number(Object value) {
         String text = Blanks.strip(String.valueOf(value));
         return text.matches("[0-9]{1,18}") ? Long.parseLong(text) : 0;

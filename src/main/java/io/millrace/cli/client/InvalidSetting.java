@@ -6,7 +6,7 @@ final class InvalidSetting extends RuntimeException {
 
     private final String key;
 
-    /** @param problem what is wrong and what to write; never a part of a secret */
+    /** @param problem what is wrong and how to fix it; must not contain any part of a secret */
     InvalidSetting(String key, String problem) {
         super(problem, null, false, false);
         this.key = key;

@@ -30,11 +30,11 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.apache.kafka.common.config.SslConfigs;
 
-/** The HTTP port of a node, for what Kafka's protocol has no request for. Immutable. */
+/** A client for a broker's HTTP API, for operations that the Kafka protocol lacks. Immutable. */
 public final class NodeHttp {
     private static final Duration PATIENCE = Duration.ofSeconds(5);
     private static final Duration CHANGE_PATIENCE = Duration.ofSeconds(30);
-    /** First digit of what went well. */
+    /** The first digit of a successful status code. */
     private static final int SUCCESS = 2;
 
     private static final int UNAUTHORIZED = 401;
@@ -44,17 +44,17 @@ public final class NodeHttp {
                     + " SSL_CERT_FILE to the CA certificate file.";
 
     private final String address;
-    /** The address without a login. */
+    /** The address without credentials. */
     private final String shown;
 
     private final Map<String, String> settings;
     private final Optional<NodeLogin> login;
 
     /**
-     * The port at an address such as {@code 127.0.0.1:8080} or {@code https://ann@node.example:8080}; over TLS the file that
-     * {@code SSL_CERT_FILE} names says whom to trust, as with curl, and so does the truststore of the settings.
+     * Creates a client for an address such as {@code 127.0.0.1:8080} or {@code https://ann@node.example:8080}. For TLS,
+     * it trusts the file named by {@code SSL_CERT_FILE}, as curl does, and the truststore in the settings.
      *
-     * @param settings of a Kafka client
+     * @param settings Kafka client settings
      */
     NodeHttp(String address, Map<String, String> settings) {
         this.address = address.contains("://") ? address : "http://" + address;
@@ -80,13 +80,13 @@ public final class NodeHttp {
         return CommandFailure.usage("Invalid address '" + shown + "'. Expected host:port, such as 127.0.0.1:8080.");
     }
 
-    /** What a node said: any JSON. */
+    /** A response, whose body may be any JSON value. */
     public record Answer(int status, Object json) {
         public boolean isOk() {
             return status / 100 == SUCCESS;
         }
 
-        /** Five digits where a schema registry says no; 0 otherwise. */
+        /** Returns the five-digit schema registry error code, or 0 if there is none. */
         public int errorCode() {
             return json instanceof JsonObject object ? object.getInteger("error_code", 0) : 0;
         }
@@ -118,7 +118,7 @@ public final class NodeHttp {
         return request.build();
     }
 
-    /** Whom to trust; nobody: whom the JDK trusts. */
+    /** Returns the trusted certificates. If empty, the JDK's default truststore is used. */
     private List<KeySource> trusted() {
         KeySource ofKafka = new KeySource(
                 "ssl.truststore",
@@ -158,27 +158,27 @@ public final class NodeHttp {
         return client.build();
     }
 
-    /** A part of a path as it stands in an address. */
+    /** URL-encodes a path segment. */
     public static String escaped(String part) {
         return URLEncoder.encode(part, StandardCharsets.UTF_8).replace("+", "%20");
     }
 
-    /** The JSON at a path. */
+    /** Sends a GET request and returns the JSON response. */
     public JsonObject ask(String path) throws InterruptedException {
         return (JsonObject) expect(send("GET", path, ""));
     }
 
-    /** Asks for a change; the answer's JSON. */
+    /** Sends a POST request and returns the JSON response. */
     public JsonObject post(String path, JsonObject body) throws InterruptedException {
         return (JsonObject) expect(send("POST", path, body.encode()));
     }
 
-    /** Asks for the end of something; the answer's JSON. */
+    /** Sends a DELETE request and returns the JSON response. */
     public JsonObject delete(String path) throws InterruptedException {
         return (JsonObject) expect(send("DELETE", path, ""));
     }
 
-    /** What a node said yes with; what it says no with ends the command. */
+    /** Returns the body of a successful response. An error response fails the command. */
     public Object expect(Answer answer) {
         if (!answer.isOk()) {
             throw CommandFailure.failed("The broker at " + shown + " returned an error: "
@@ -195,9 +195,9 @@ public final class NodeHttp {
     }
 
     /**
-     * Sends a request and waits for the answer, whatever it says.
+     * Sends a request and returns the response, regardless of its status.
      *
-     * @param body JSON; empty for none
+     * @param body the JSON body; empty for none
      */
     public Answer send(String method, String path, String body) throws InterruptedException {
         try {

@@ -14,24 +14,24 @@ import org.apache.kafka.common.config.SaslConfigs;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Name and password for the HTTP port of a node. Immutable.
+ * The user name and password for a broker's HTTP API. Immutable.
  *
- * @param login both with a colon between them
- * @param origin where they come from, for messages
+ * @param login the user name and password, separated by a colon
+ * @param origin the source of the credentials, for messages
  */
 record NodeLogin(Secret login, String origin) {
-    /** What everybody on a machine can read is the command line; this only the user and root. */
+    /** Every local user can read a command line, but only the owner and root can read the environment. */
     static final String VARIABLE = "MILLRACE_LOGIN";
 
-    /** What clients of Confluent's registry call it. */
+    /** The name used by Confluent's schema registry clients. */
     private static final String USER_INFO = "basic.auth.user.info";
 
     /**
-     * The login for an address: the one that stands in it, else that of the environment, else that of a file for a Kafka client. Where the
-     * address has only a name, theirs counts if it is for that name.
+     * Finds the credentials for an address: in the URL, else in the environment, else in the Kafka client file. If the
+     * URL has only a user name, the other sources apply only if they are for that user.
      *
-     * @param settings of the file
-     * @param ask for the password of a name; empty where nobody can answer
+     * @param settings the settings from the file
+     * @param ask prompts for a user's password; returns empty if prompting is not possible
      */
     static Optional<NodeLogin> find(
             URI node,
@@ -74,7 +74,10 @@ record NodeLogin(Secret login, String origin) {
         return found.map(text -> new NodeLogin(Secret.of(text), origin));
     }
 
-    /** The login for the port of Kafka clients is the same user's, and not for everybody on the way. */
+    /**
+     * Returns the Kafka SASL credentials, which belong to the same user. They must not be sent where they could be
+     * intercepted.
+     */
     private static Optional<NodeLogin> ofKafka(Map<String, String> settings) {
         String module = settings.get(SaslConfigs.SASL_JAAS_CONFIG);
         if (module == null) {

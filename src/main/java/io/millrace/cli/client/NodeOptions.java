@@ -6,7 +6,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Which node to ask over HTTP, and as whom, for what Kafka's protocol has no request for. Confined to its command. */
+/**
+ * The broker address and credentials for commands that use the HTTP API because the Kafka protocol lacks the operation.
+ * Confined to its command.
+ */
 public final class NodeOptions {
     @Option(
             names = "--http",
@@ -25,7 +28,7 @@ public final class NodeOptions {
 
     private @Nullable NodeHttp node;
 
-    /** The node, always the same; asks for a password at first where only a name is given. */
+    /** Returns the HTTP client. The first call creates it, and prompts for a password if only a user name was given. */
     public NodeHttp node() {
         NodeHttp known = node;
         if (known == null) {

@@ -8,9 +8,9 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
-/** Options of every command that writes records. Confined to its command. */
+/** Options shared by all commands that produce records. Confined to its command. */
 public final class ProducerOptions {
-    /** Which acknowledgement a write waits for. */
+    /** The producer's {@code acks} setting. */
     enum Acks {
         NONE("0"),
         LEADER("1"),
@@ -22,7 +22,7 @@ public final class ProducerOptions {
             this.setting = setting;
         }
 
-        /** Reads Kafka's spelling. */
+        /** Parses the value as Kafka spells it. */
         static Acks of(String text) {
             return switch (text) {
                 case "0" -> NONE;
@@ -33,7 +33,7 @@ public final class ProducerOptions {
         }
     }
 
-    /** Compression codecs a producer knows. */
+    /** The compression codecs that a producer supports. */
     enum Codec {
         NONE,
         GZIP,
@@ -58,7 +58,7 @@ public final class ProducerOptions {
             description = "Compression codec: none, gzip, snappy, lz4 or zstd. Default: ${DEFAULT-VALUE}.")
     private Codec compression = Codec.NONE;
 
-    /** A new map that the caller may add to. */
+    /** Returns a new map, which the caller may modify. */
     public Map<String, Object> properties(int timeoutMs) {
         Map<String, Object> properties = new HashMap<>();
         properties.put(ProducerConfig.ACKS_CONFIG, acks.setting);
@@ -66,12 +66,12 @@ public final class ProducerOptions {
                 ProducerConfig.COMPRESSION_TYPE_CONFIG, compression.name().toLowerCase(Locale.ROOT));
         properties.put(ProducerConfig.MAX_BLOCK_MS_CONFIG, timeoutMs);
         properties.put(ProducerConfig.REQUEST_TIMEOUT_MS_CONFIG, timeoutMs);
-        // The client wants room for one whole request and its lingering within the delivery time.
+        // The client requires the delivery timeout to cover one request timeout plus the linger time.
         properties.put(ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, 2 * timeoutMs);
         return properties;
     }
 
-    /** Picocli's way to {@link Acks#of}. */
+    /** The Picocli converter for {@link Acks#of}. */
     static final class AcksConverter implements ITypeConverter<Acks> {
         @Override
         public Acks convert(String text) {

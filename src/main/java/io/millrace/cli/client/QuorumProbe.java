@@ -18,7 +18,10 @@ import org.apache.kafka.common.errors.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Checks the quorum by contacting each node, because the metadata of a node without a quorum still lists dead nodes as active. */
+/**
+ * Checks the quorum by contacting each broker, because the metadata of a broker without a quorum still lists dead
+ * brokers as active.
+ */
 public final class QuorumProbe {
     public static final String NO_QUORUM =
             "No quorum: writes are rejected. Start the brokers that are down, or check that this machine"
@@ -29,7 +32,7 @@ public final class QuorumProbe {
 
     private QuorumProbe() {}
 
-    /** The IDs of the nodes that are not fenced and respond. */
+    /** Returns the IDs of the brokers that are not fenced and respond. */
     public static Set<Integer> responding(ClientOptions client, Collection<Node> nodes) {
         BrokerProbe probe = client.probe();
         return nodes.parallelStream()

@@ -11,10 +11,10 @@ import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * From where to where each partition is read, by the offsets there were when the command began. Immutable.
+ * The offset range to read in each partition, based on the offsets when the command started. Immutable.
  *
- * @param starts first offset to read
- * @param endsExclusive where a command that does not follow stops
+ * @param starts the first offset to read
+ * @param endsExclusive where reading stops unless the command follows the topic
  */
 public record ReadPlan(Map<TopicPartition, Long> starts, Map<TopicPartition, Long> endsExclusive) {
     public static ReadPlan resolve(
@@ -40,9 +40,9 @@ public record ReadPlan(Map<TopicPartition, Long> starts, Map<TopicPartition, Lon
     }
 
     /**
-     * The first offset to read of one partition.
+     * Returns the first offset to read in one partition.
      *
-     * @param firstSince first offset of the asked time; used by {@link StartPosition.Since} alone
+     * @param firstSince the first offset at the requested time; used only by {@link StartPosition.Since}
      */
     static long start(
             StartPosition position, TopicPartition partition, long beginning, long endExclusive, long firstSince) {
@@ -66,7 +66,7 @@ public record ReadPlan(Map<TopicPartition, Long> starts, Map<TopicPartition, Lon
         return nextOffset >= Objects.requireNonNull(endsExclusive.get(partition), "the plan covers every partition");
     }
 
-    /** Whether the consumer has come to the end of everything planned. */
+    /** Returns whether the consumer has reached the end of every planned range. */
     public boolean isDone(Consumer<?, ?> consumer) {
         return endsExclusive.keySet().stream().allMatch(partition -> isDone(partition, consumer.position(partition)));
     }

@@ -44,7 +44,7 @@ final class SecuritySettings {
 
     private SecuritySettings() {}
 
-    /** The first error among the settings that {@code security.protocol} puts to use. */
+    /** Returns the first error among the settings that {@code security.protocol} uses. */
     static Optional<InvalidSetting> check(Map<String, String> settings) {
         String protocol = settings.getOrDefault(CommonClientConfigs.SECURITY_PROTOCOL_CONFIG, "")
                 .toUpperCase(Locale.ROOT);

@@ -15,7 +15,7 @@ import picocli.CommandLine.TypeConversionException;
 
 /** Where reading starts in each partition. */
 public sealed interface StartPosition {
-    /** A date, a date and a time, or both with an offset from UTC; without one it is the time of this machine. */
+    /** A date, or a date and time with an optional UTC offset. The default is the local time zone. */
     DateTimeFormatter TIME = new DateTimeFormatterBuilder()
             .append(DateTimeFormatter.ISO_LOCAL_DATE)
             .optionalStart()
@@ -25,10 +25,10 @@ public sealed interface StartPosition {
             .appendOffsetId()
             .toFormatter(Locale.ROOT);
 
-    /** The first record there is. */
+    /** The earliest record. */
     record Beginning() implements StartPosition {}
 
-    /** Behind the last record there is. */
+    /** After the last record. */
     record End() implements StartPosition {}
 
     /** A given offset. */
@@ -37,7 +37,7 @@ public sealed interface StartPosition {
     /** The first record with at least this timestamp. */
     record Since(long timestampMs) implements StartPosition {}
 
-    /** So many records before the end. */
+    /** The given number of records before the end. */
     record Last(long count) implements StartPosition {}
 
     /** Reads {@code beginning}, {@code end}, an offset, {@code @} and epoch milliseconds, or an ISO-8601 time. */
@@ -72,7 +72,7 @@ public sealed interface StartPosition {
         }
     }
 
-    /** Picocli's way to {@link #parse}. */
+    /** The Picocli converter for {@link #parse}. */
     final class Converter implements ITypeConverter<StartPosition> {
         @Override
         public StartPosition convert(String text) {

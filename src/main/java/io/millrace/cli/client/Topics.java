@@ -26,12 +26,12 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
-/** What the commands ask a broker about topics. Owns its connection; confined to its command. */
+/** The admin client queries about topics that commands share. Owns its connection; confined to its command. */
 public final class Topics implements AutoCloseable {
     private final Admin admin;
     private final String bootstrap;
 
-    /** Partitions that a command has waited for once already. */
+    /** Partitions that have already timed out once in this command. */
     private final Set<TopicPartition> unresponsive = new HashSet<>();
 
     private Topics(Admin admin, String bootstrap) {
@@ -65,7 +65,7 @@ public final class Topics implements AutoCloseable {
         return found;
     }
 
-    /** The same with the name that was meant, if there is one like it. */
+    /** Returns the error for a missing topic, suggesting a similar name if there is one. */
     public static CommandFailure missing(Admin admin, String topic, String bootstrap)
             throws InterruptedException, ExecutionException {
         String hint = NearNames.hint(topic, admin.listTopics().names().get());
@@ -152,7 +152,7 @@ public final class Topics implements AutoCloseable {
         return counts;
     }
 
-    /** Effective settings of one topic, with the defaults under each override. */
+    /** Returns the effective configs of a topic, including the defaults that each override shadows. */
     public Config config(String topic) throws InterruptedException, ExecutionException {
         ConfigResource resource = resource(topic);
         DescribeConfigsOptions options = new DescribeConfigsOptions().includeSynonyms(true);
@@ -160,7 +160,7 @@ public final class Topics implements AutoCloseable {
         return Objects.requireNonNull(answers.get(resource), "the response includes every requested resource");
     }
 
-    /** Whether old records of a topic with these settings go to the object store. */
+    /** Returns whether a topic with these configs uses tiered storage. */
     public static boolean isTiered(Config config) {
         ConfigEntry enabled = config.get("remote.storage.enable");
         return enabled != null && "true".equals(enabled.value());

@@ -1,5 +1,5 @@
 /**
- * What commands that talk to a broker have in common: options, topics, where reading starts. May use cli.terminal,
+ * Code shared by commands that connect to a broker: options, topic queries and start positions. May use cli.terminal,
  * common, config and security.keys.
  */
 @NullMarked

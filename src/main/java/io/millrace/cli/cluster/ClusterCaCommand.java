@@ -18,7 +18,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Writes the file by which the nodes of a cluster know each other, or brings it one step nearer to a new key. */
+/** Creates the CA file with which brokers authenticate each other, or advances its key rotation by one step. */
 @Command(
         name = "ca",
         description = {

@@ -8,7 +8,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Group of the commands about the cluster as a whole. */
+/** Parent of the cluster-wide commands. */
 @Command(
         name = "cluster",
         synopsisSubcommandLabel = "COMMAND",

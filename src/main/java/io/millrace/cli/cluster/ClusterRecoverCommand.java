@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Has a cluster go on whose majority is lost for good, which no node may decide by itself. */
+/** Recovers a cluster that has permanently lost its majority. No broker may decide this on its own. */
 @Command(
         name = "recover",
         description = {

@@ -29,12 +29,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Shows nodes, controller, the majority of journals, and partitions that are not as they should be. */
+/** Shows the brokers, the controller, the metadata quorum and unhealthy partitions. */
 @Command(
         name = "status",
         description = "Show the brokers, the controller, the metadata quorum and unhealthy partitions.")
 final class ClusterStatusCommand implements Callable<Integer> {
-    /** Less than this part of a disk is little. */
+    /** A disk is low on space if less than 1/20 of it is free. */
     private static final int LOW_PART = 20;
 
     private static final String UNKNOWN = "unknown";
@@ -137,7 +137,10 @@ final class ClusterStatusCommand implements Callable<Integer> {
                 }));
     }
 
-    /** What who adds one node to an odd number of them may not expect; empty for an odd number. */
+    /**
+     * Points out that an even number of voters tolerates no more failures than one fewer would. Empty for an odd
+     * number.
+     */
     static String advice(int voters) {
         return voters % 2 == 1
                 ? ""

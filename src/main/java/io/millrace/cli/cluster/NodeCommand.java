@@ -7,7 +7,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Group of the commands about one node. */
+/** Parent of the commands for a single broker. */
 @Command(
         name = "broker",
         aliases = "node",

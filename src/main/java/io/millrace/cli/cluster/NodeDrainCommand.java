@@ -28,7 +28,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Has a node give its partitions to others, after showing what moves; or takes that wish back. */
+/** Shows a plan and moves a broker's replicas to other brokers, or cancels such a drain. */
 @Command(
         name = "drain",
         description = "Move all replicas off a broker while the partitions stay online. Prompts for confirmation.")
@@ -84,7 +84,7 @@ final class NodeDrainCommand implements Callable<Integer> {
         return ExitCode.OK;
     }
 
-    /** Has the node itself told, which goes on until it has nothing more. */
+    /** Requests the drain from the broker itself, which continues until it has no replicas left. */
     private void ask(Topics topics, Set<Integer> running) throws InterruptedException, ExecutionException, IOException {
         if (!undo) {
             ReplicasOf replicas = replicas(topics, running);
@@ -111,7 +111,7 @@ final class NodeDrainCommand implements Callable<Integer> {
                                 + " and run 'millrace broker remove " + node + "'.");
     }
 
-    /** A node that is away cannot be told. Its replicas are made anew elsewhere, from those that are in sync. */
+    /** A broker that is down cannot drain itself. Its replicas are rebuilt elsewhere from the in-sync replicas. */
     private void replace(Topics topics, Set<Integer> running)
             throws InterruptedException, ExecutionException, IOException {
         ReplicasOf replicas = replicas(topics, running);

@@ -22,7 +22,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Says how many instances a node's partitions are spread over, and changes that while the node runs. */
+/** Shows or dynamically changes the number of instances that a broker's partitions are spread over. */
 @Command(
         name = "instances",
         description = "Show or set partition.instances, the number of threads that own a broker's partitions.")

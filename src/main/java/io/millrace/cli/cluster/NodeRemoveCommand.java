@@ -10,7 +10,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** Takes a node that is stopped and holds nothing out of the cluster. */
+/** Removes a stopped broker that has no replicas from the cluster. */
 @Command(name = "remove", description = "Remove a drained and stopped broker from the cluster.")
 final class NodeRemoveCommand implements Callable<Integer> {
     private final Console console;

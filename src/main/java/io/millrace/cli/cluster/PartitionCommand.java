@@ -7,7 +7,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Group of the commands about where partitions are and who leads them. */
+/** Parent of the partition reassignment and leader election commands. */
 @Command(
         name = "partition",
         synopsisSubcommandLabel = "COMMAND",

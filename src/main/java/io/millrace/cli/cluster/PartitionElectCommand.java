@@ -27,7 +27,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Elects leaders: the preferred ones, or after asking those that were not in sync and lose records. */
+/** Runs a preferred leader election or, after confirmation, an unclean election, which loses records. */
 @Command(
         name = "elect",
         description = "Run a preferred or unclean leader election. An unclean election prompts for confirmation.")
@@ -82,7 +82,7 @@ final class PartitionElectCommand implements Callable<Integer> {
         }
     }
 
-    /** Null, as the client wants it, for all partitions of all topics. */
+    /** Returns null, as the admin client expects, to select all partitions of all topics. */
     private @Nullable Set<TopicPartition> chosen(Topics topics) throws InterruptedException, ExecutionException {
         if (topic.isEmpty()) {
             return null;

@@ -32,7 +32,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Moves partitions of a topic to other nodes, after showing what moves; shows or takes back moves that are under way. */
+/**
+ * Shows a plan and reassigns a topic's partitions to other brokers. Also lists or cancels reassignments in progress.
+ */
 @Command(
         name = "reassign",
         description = {

@@ -21,8 +21,8 @@ import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.config.ConfigResource;
 
 /**
- * The settings that hold moving partitions back, as Kafka's reassignment tool sets and removes them: a rate on nodes, the replicas
- * concerned on the topic. Confined to its command.
+ * Sets and removes reassignment throttles as Kafka's reassignment tool does: a rate on the brokers, and the throttled
+ * replicas on the topic. Confined to its command.
  */
 final class ReassignmentThrottle {
     private static final String LEADER_RATE = "leader.replication.throttled.rate";
@@ -30,7 +30,7 @@ final class ReassignmentThrottle {
     private static final String LEADER_REPLICAS = "leader.replication.throttled.replicas";
     private static final String FOLLOWER_REPLICAS = "follower.replication.throttled.replicas";
 
-    /** Kafka's name for what holds for nodes without a setting of their own. */
+    /** Kafka's resource name for the cluster-wide broker default. */
     private static final String EVERY_NODE = "";
 
     private final Admin admin;
@@ -42,9 +42,10 @@ final class ReassignmentThrottle {
     }
 
     /**
-     * Holds back what the moving partitions' leaders send and what their new replicas copy.
+     * Throttles the leaders and the new replicas of the moving partitions.
      *
-     * @param running nodes that can be told; the others find the rate among the settings of all nodes when they are back
+     * @param running the brokers that can be configured now; the others pick up the rate from the cluster-wide default
+     *     when they return
      */
     void set(List<TopicPartitionInfo> moving, List<Integer> target, Set<Integer> running, long bytesPerSecond)
             throws InterruptedException, ExecutionException {
@@ -73,9 +74,9 @@ final class ReassignmentThrottle {
     }
 
     /**
-     * Takes the settings off the topic, and off every node when no partition of the cluster moves any more.
+     * Removes the throttle from the topic, and from all brokers if no reassignment remains in the cluster.
      *
-     * @return whether there were any
+     * @return whether a throttle was set
      */
     boolean remove() throws InterruptedException, ExecutionException {
         Map<ConfigResource, Collection<AlterConfigOp>> changes = new HashMap<>();

@@ -15,7 +15,7 @@ import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 
-/** The replicas on one node, and where they can go. Immutable but for its lists, which nobody changes. */
+/** A plan for moving the replicas off one broker. Effectively immutable: its lists are never modified. */
 final class ReplicasOf {
     private final Map<TopicPartition, Optional<NewPartitionReassignment>> moves = new HashMap<>();
     private final List<String> staying = new ArrayList<>();
@@ -23,10 +23,10 @@ final class ReplicasOf {
     private final List<String> onTheWay = new ArrayList<>();
 
     /**
-     * Looks where they can go.
+     * Computes the plan.
      *
-     * @param running nodes that can take replicas, the one that gives them among them or not
-     * @param moving partitions that get other replicas already
+     * @param running the brokers that can take replicas; may include the broker being drained
+     * @param moving the partitions that are already being reassigned
      */
     ReplicasOf(int node, Collection<TopicDescription> topics, Set<Integer> running, Set<TopicPartition> moving) {
         Map<Integer, Integer> load = new HashMap<>();
@@ -74,22 +74,22 @@ final class ReplicasOf {
         }
     }
 
-    /** New replicas of the partitions that can leave the node. */
+    /** Returns the new assignments of the partitions that can be moved. */
     Map<TopicPartition, Optional<NewPartitionReassignment>> moves() {
         return moves;
     }
 
-    /** Partitions that are being copied. */
+    /** Returns the partitions that are already being reassigned. */
     List<String> onTheWay() {
         return onTheWay;
     }
 
-    /** Partitions of which every other node that runs has a replica. */
+    /** Returns the partitions that cannot move because every other running broker has a replica. */
     List<String> staying() {
         return staying;
     }
 
-    /** Partitions that nobody can copy, because no replica in sync is there. */
+    /** Returns the partitions that cannot move because no in-sync replica is available. */
     List<String> offline() {
         return offline;
     }

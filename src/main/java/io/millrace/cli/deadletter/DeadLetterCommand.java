@@ -7,7 +7,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Group of the commands about dead letters. */
+/** Parent of the dead-letter queue (DLQ) commands. */
 @Command(
         name = "dead-letter",
         synopsisSubcommandLabel = "COMMAND",

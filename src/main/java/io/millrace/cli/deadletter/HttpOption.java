@@ -4,7 +4,10 @@ import io.millrace.cli.client.NodeHttp;
 import io.millrace.cli.client.NodeOptions;
 import picocli.CommandLine.Mixin;
 
-/** Which node to ask, for commands that Kafka's protocol has no request for. Confined to its command. */
+/**
+ * Selects the broker for commands that use the HTTP API because the Kafka protocol lacks the operation. Confined to its
+ * command.
+ */
 final class HttpOption {
     @Mixin
     private NodeOptions options = new NodeOptions();

@@ -9,7 +9,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** Ends the redrive of a topic. */
+/** Cancels the redrive of a DLQ topic. */
 @Command(
         name = "cancel",
         description = "Cancel a running redrive. Records that were already redriven are not affected.")

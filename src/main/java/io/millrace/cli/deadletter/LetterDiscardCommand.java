@@ -9,7 +9,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Settles letters that nobody wants back. */
+/** Marks DLQ records as resolved without redriving them. */
 @Command(
         name = "discard",
         description = {
@@ -38,7 +38,7 @@ final class LetterDiscardCommand implements Callable<Integer> {
         JsonObject wish = selection.toJson();
         JsonObject done = http.node().post(path, wish);
         long count = done.getLong("letters");
-        while (execute && !done.getBoolean("complete", true)) { // A node does not keep a client waiting for millions.
+        while (execute && !done.getBoolean("complete", true)) { // The broker limits the work per request.
             if (wish.containsKey("max")) {
                 wish.put("max", wish.getLong("max") - done.getLong("letters"));
             }

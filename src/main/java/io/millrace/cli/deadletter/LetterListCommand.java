@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** Lists dead-letter topics. */
+/** Lists DLQ topics. */
 @Command(name = "list", description = "List DLQ topics and their unresolved record counts.")
 final class LetterListCommand implements Callable<Integer> {
     private final Console console;

@@ -12,7 +12,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Takes letters back; shows the plan, and carries it out only when told to. */
+/** Redrives DLQ records. Shows the plan, and executes it only on request. */
 @Command(
         name = "redrive",
         description = {

@@ -8,7 +8,7 @@ import java.util.Optional;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Which letters of a topic are meant. Confined to its command. */
+/** The options that select records of a DLQ topic. Confined to its command. */
 final class LetterSelection {
     @Parameters(index = "0", paramLabel = "topic", description = "Name of the DLQ topic.")
     private String topic = "";
@@ -37,7 +37,7 @@ final class LetterSelection {
         return topic;
     }
 
-    /** What to say where no letter is meant. */
+    /** Returns the message for an empty selection. */
     String noneOpen() {
         return "Nothing to do: no unresolved records in " + topic + " match. Run 'millrace dead-letter show " + topic
                 + "' to list unresolved records.";

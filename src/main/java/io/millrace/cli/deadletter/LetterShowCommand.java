@@ -12,7 +12,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Prints letters, each beside its error. */
+/** Prints DLQ records with their errors. */
 @Command(name = "show", description = "Print unresolved DLQ records with their errors.")
 final class LetterShowCommand implements Callable<Integer> {
     private static final int MAX_PAGE = 1_000;
@@ -48,7 +48,8 @@ final class LetterShowCommand implements Callable<Integer> {
                 filter.map(text -> "&filter=" + NodeHttp.escaped(text)).orElse("");
         int left = limit;
         JsonObject next = new JsonObject().put("partition", 0).put("offset", 0);
-        while (left > 0 && next != null) { // An answer ends after a while, whether or not it has found enough.
+        while (left > 0
+                && next != null) { // Each request has a time limit, so it may return fewer records than requested.
             JsonObject found = http.node()
                     .ask(HttpOption.path(
                             topic,

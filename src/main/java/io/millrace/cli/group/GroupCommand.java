@@ -8,7 +8,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Group of the commands about consumer groups. */
+/** Parent of the consumer group commands. */
 @Command(
         name = "group",
         synopsisSubcommandLabel = "COMMAND",

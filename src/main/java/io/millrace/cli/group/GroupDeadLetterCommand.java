@@ -15,7 +15,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Gives up records for a group that commits positions; shows the plan, and carries it out only when told to. */
+/**
+ * Sends records to the DLQ on behalf of a group that commits offsets. Shows the plan, and executes it only on request.
+ */
 @Command(
         name = "dead-letter",
         description = {

@@ -18,7 +18,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Deletes groups with their committed offsets, after showing what goes and asking. */
+/** Deletes groups and their committed offsets, after showing the plan and asking for confirmation. */
 @Command(name = "delete", description = "Delete empty groups and their committed offsets. Prompts for confirmation.")
 final class GroupDeleteCommand implements Callable<Integer> {
     private final Console console;

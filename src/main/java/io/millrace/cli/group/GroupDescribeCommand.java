@@ -23,7 +23,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Shows groups: their state, and where they are in each partition. */
+/** Shows the state of groups and their committed offset in each partition. */
 @Command(name = "describe", description = "Show the state and committed offsets of groups.")
 final class GroupDescribeCommand implements Callable<Integer> {
     private static final String NOTHING = "-";
@@ -129,7 +129,7 @@ final class GroupDescribeCommand implements Callable<Integer> {
         return unread;
     }
 
-    /** Age of the first record that is not consumed; nothing when it could not be read. */
+    /** Returns the age of the first unconsumed record, or no value if it could not be read. */
     private Object seconds(long records, @Nullable Long timestampMs) {
         if (records == 0) {
             return 0;
@@ -137,7 +137,7 @@ final class GroupDescribeCommand implements Callable<Integer> {
         return timestampMs == null ? NOTHING : Math.max(0, clock.nowMs() - timestampMs) / 1_000;
     }
 
-    /** Never negative: a commit may be younger than the end that was asked for before it. */
+    /** Never negative, although the commit may be newer than the end offset, which was fetched earlier. */
     static long lag(long committed, long endExclusive) {
         return Math.max(0, endExclusive - committed);
     }

@@ -15,7 +15,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** Shows the latest rebalances of a group with their reasons, which Kafka's protocol has no request for. */
+/** Shows a group's recent rebalances and their causes, which the Kafka protocol does not expose. */
 @Command(
         name = "history",
         description = "Show the time, cause and duration of a group's recent rebalances. Uses the HTTP API.")

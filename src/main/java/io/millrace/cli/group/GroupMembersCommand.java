@@ -16,7 +16,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** Shows the members of a group and what each of them consumes. */
+/** Shows the members of a group and their assignments. */
 @Command(name = "members", description = "Show the members of a group and their assigned partitions.")
 final class GroupMembersCommand implements Callable<Integer> {
     private final Console console;

@@ -28,7 +28,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Moves the committed offsets of a group without members; shows the plan, and carries it out only when told to. */
+/** Resets the committed offsets of an empty group. Shows the plan, and executes it only on request. */
 @Command(
         name = "reset-offsets",
         description = {
@@ -71,7 +71,7 @@ final class GroupResetOffsetsCommand implements Callable<Integer> {
                     + " with committed offsets.")
     private List<String> topics = List.of();
 
-    /** What becomes of the states of an application of Kafka Streams. */
+    /** What to do with the state of a Kafka Streams application. */
     enum State {
         KEEP,
         DELETE
@@ -116,7 +116,7 @@ final class GroupResetOffsetsCommand implements Callable<Integer> {
                             .toList()
                     : chosenPartitions(groups);
             if (partitions.isEmpty()) {
-                groups.describe(List.of(groupId)); // Fails when there is none, with the name that was meant.
+                groups.describe(List.of(groupId)); // Fails with a suggestion if the group does not exist.
                 throw CommandFailure.failed("Group " + groupId
                         + " has no committed offsets. Use --topic to select the partitions to reset.");
             }
@@ -160,7 +160,7 @@ final class GroupResetOffsetsCommand implements Callable<Integer> {
                 .orElseThrow());
     }
 
-    /** A group that does not exist yet may be given offsets to begin with. */
+    /** A group that does not exist yet may be given initial offsets. */
     private void requireNoMembers(Groups groups) throws InterruptedException, ExecutionException {
         Optional<GroupState> state = groups.find(groupId).map(ConsumerGroupDescription::groupState);
         if (state.isPresent() && state.get() != GroupState.EMPTY && state.get() != GroupState.DEAD) {

@@ -27,7 +27,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** Shows what a Kafka Streams application is made of, and which of its instances has which task. */
+/** Shows the topology of a Kafka Streams application and the tasks assigned to each instance. */
 @Command(
         name = "tasks",
         description = {
@@ -37,7 +37,7 @@ import picocli.CommandLine.Parameters;
 final class GroupTasksCommand implements Callable<Integer> {
     private static final String NOTHING = "-";
 
-    /** What a member says that has not asked yet where a changelog ends. */
+    /** Reported by a member that has not yet fetched the end offset of a changelog. */
     private static final long UNKNOWN_END = Long.MAX_VALUE;
 
     private final Console console;
@@ -57,7 +57,7 @@ final class GroupTasksCommand implements Callable<Integer> {
         try (Groups groups = Groups.connect(client)) {
             Optional<StreamsGroupDescription> group = new StreamsGroups(groups.admin()).describe(groupId);
             if (group.isEmpty()) {
-                groups.describe(List.of(groupId)); // Says so where there is no group at all.
+                groups.describe(List.of(groupId)); // Fails if the group does not exist at all.
                 throw CommandFailure.failed("Group " + groupId
                         + " is not a Kafka Streams application with group.protocol=streams. Run 'millrace group members "
                         + groupId + "' to list its members.");

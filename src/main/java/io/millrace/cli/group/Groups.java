@@ -31,7 +31,7 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.internals.Topic;
 import org.jspecify.annotations.Nullable;
 
-/** What the commands ask a broker about groups. Owns its connection; confined to its command. */
+/** The admin client operations on groups that commands share. Owns its connection; confined to its command. */
 final class Groups implements AutoCloseable {
     private final Admin admin;
     private final String bootstrap;
@@ -65,7 +65,7 @@ final class Groups implements AutoCloseable {
         return found;
     }
 
-    /** The group, if there is one. */
+    /** Returns the group if it exists. */
     Optional<ConsumerGroupDescription> find(String groupId) throws InterruptedException, ExecutionException {
         try {
             return Optional.ofNullable(
@@ -79,7 +79,7 @@ final class Groups implements AutoCloseable {
         }
     }
 
-    /** Sets committed offsets of a group that has been looked for. */
+    /** Sets the committed offsets of a group. The group must have been looked up first. */
     void move(String groupId, Map<TopicPartition, Long> offsets) throws InterruptedException, ExecutionException {
         if (shared.knows(groupId)) {
             shared.move(groupId, offsets);
@@ -90,7 +90,7 @@ final class Groups implements AutoCloseable {
         admin.alterConsumerGroupOffsets(groupId, committed).all().get();
     }
 
-    /** Deletes a group that has been looked for. */
+    /** Deletes a group. The group must have been looked up first. */
     void delete(String groupId) throws InterruptedException, ExecutionException {
         if (shared.knows(groupId)) {
             shared.delete(groupId);
@@ -107,7 +107,7 @@ final class Groups implements AutoCloseable {
                 + NearNames.hint(groupId, known) + " Run 'millrace group list' to list groups.");
     }
 
-    /** Committed offsets of a group that has been looked for; partitions in order. */
+    /** Returns the committed offsets of a group, sorted by partition. The group must have been looked up first. */
     SortedMap<TopicPartition, OffsetAndMetadata> committed(String groupId)
             throws InterruptedException, ExecutionException {
         if (shared.knows(groupId)) {
@@ -133,7 +133,7 @@ final class Groups implements AutoCloseable {
         });
     }
 
-    /** Offsets of partitions; -1 where there is none of the kind asked for. */
+    /** Returns the offsets of partitions, with -1 where no offset matches the spec. */
     Map<TopicPartition, Long> offsets(Collection<TopicPartition> partitions, OffsetSpec spec)
             throws InterruptedException, ExecutionException {
         Map<TopicPartition, OffsetSpec> wanted = new HashMap<>();
@@ -146,7 +146,10 @@ final class Groups implements AutoCloseable {
         return offsets;
     }
 
-    /** Ends of partitions for consumers of committed data: their last stable offsets. A partition whose leader does not respond is left out. */
+    /**
+     * Returns the last stable offsets, which are the end offsets for read-committed consumers. A partition whose leader
+     * does not respond is omitted.
+     */
     Map<TopicPartition, Long> stableEnds(Collection<TopicPartition> partitions)
             throws InterruptedException, ExecutionException {
         Map<TopicPartition, OffsetSpec> wanted = new HashMap<>();
@@ -160,7 +163,10 @@ final class Groups implements AutoCloseable {
         return ends;
     }
 
-    /** Whether some groups have no coordinator, so that no broker lists them; false for a user who may not find out. */
+    /**
+     * Returns whether some groups have no coordinator, so that no broker lists them. False if the user is not
+     * authorized to check.
+     */
     boolean hasOfflineCoordinators() throws InterruptedException, ExecutionException {
         try {
             return admin
@@ -180,7 +186,7 @@ final class Groups implements AutoCloseable {
         }
     }
 
-    /** How many partitions a topic has; fails when it does not exist. */
+    /** Returns a topic's partition count. Fails if the topic does not exist. */
     int partitionCount(String topic) throws InterruptedException, ExecutionException {
         try {
             return Objects.requireNonNull(
@@ -199,7 +205,7 @@ final class Groups implements AutoCloseable {
         }
     }
 
-    /** Which member has which partition; several of a share group may have one. */
+    /** Returns the members assigned to each partition. In a share group, a partition may have several. */
     static Map<TopicPartition, String> owners(ConsumerGroupDescription group) {
         Map<TopicPartition, String> owners = new HashMap<>();
         for (MemberDescription member : group.members()) {

@@ -2,23 +2,23 @@ package io.millrace.cli.group;
 
 import io.millrace.cli.client.StartPosition;
 
-/** Where the offsets of a group are to go in each partition. */
+/** The target of an offset reset in each partition. */
 sealed interface OffsetTarget {
-    /** A place in the partition, whatever is committed now. */
+    /** An absolute position, independent of the committed offset. */
     record To(StartPosition position) implements OffsetTarget {}
 
-    /** So many records from what is committed now; back when negative. */
+    /** A shift from the committed offset, backward if negative. */
     record Shift(long records) implements OffsetTarget {}
 
     /**
-     * What is known of a partition when the plan is made. Immutable.
+     * The offsets of a partition when the plan is made. Immutable.
      *
-     * @param committed -1 when nothing is committed
-     * @param firstSince first offset of the asked time, -1 when there is none; used for times alone
+     * @param committed -1 if nothing is committed
+     * @param firstSince the first offset at the requested time, or -1 if there is none; used only for timestamp targets
      */
     record Bounds(long start, long endExclusive, long committed, long firstSince) {}
 
-    /** The new offset, moved into what the partition holds. */
+    /** Returns the new offset, clamped to the partition's offset range. */
     default long resolve(Bounds bounds) {
         long wanted;
         if (this instanceof Shift shift) {

@@ -20,7 +20,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 
-/** What Kafka's client asks in other words about share groups. Confined to its command. */
+/** Adapts the admin client's separate share group API to the consumer group types. Confined to its command. */
 final class SharedGroups {
     private final Admin admin;
     private final Set<String> known = new HashSet<>();
@@ -29,12 +29,12 @@ final class SharedGroups {
         this.admin = admin;
     }
 
-    /** Whether a group was found here before. */
+    /** Returns whether an earlier lookup found a share group with this ID. */
     boolean knows(String groupId) {
         return known.contains(groupId);
     }
 
-    /** The group, if there is a share group of this name. */
+    /** Returns the share group with this ID, if it exists. */
     Optional<ConsumerGroupDescription> find(String groupId) throws InterruptedException, ExecutionException {
         try {
             Optional<ShareGroupDescription> group = Optional.ofNullable(
@@ -77,7 +77,7 @@ final class SharedGroups {
                 Optional.empty());
     }
 
-    /** First offsets that are not settled; partitions in order. */
+    /** Returns the share-partition start offsets, sorted by partition. */
     SortedMap<TopicPartition, OffsetAndMetadata> starts(String groupId)
             throws InterruptedException, ExecutionException {
         SortedMap<TopicPartition, OffsetAndMetadata> starts = Groups.byName();

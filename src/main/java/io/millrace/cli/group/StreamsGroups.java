@@ -20,7 +20,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 
-/** What Kafka's client asks in other words about streams groups. Confined to its command. */
+/** Adapts the admin client's separate streams group API to the consumer group types. Confined to its command. */
 final class StreamsGroups {
     private final Admin admin;
 
@@ -28,7 +28,7 @@ final class StreamsGroups {
         this.admin = admin;
     }
 
-    /** The group as Kafka tells it, if there is a streams group of this name. */
+    /** Returns Kafka's description of the streams group with this ID, if it exists. */
     Optional<StreamsGroupDescription> describe(String groupId) throws InterruptedException, ExecutionException {
         try {
             return Optional.ofNullable(
@@ -56,7 +56,9 @@ final class StreamsGroups {
                 });
     }
 
-    /** The same as one of consumers: its members read the partitions of their active tasks. */
+    /**
+     * Describes the streams group as a consumer group whose members are assigned the partitions of their active tasks.
+     */
     Optional<ConsumerGroupDescription> find(String groupId) throws InterruptedException, ExecutionException {
         Optional<StreamsGroupDescription> found = describe(groupId);
         if (found.isEmpty()) {

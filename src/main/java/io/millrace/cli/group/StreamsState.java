@@ -15,8 +15,8 @@ import org.apache.kafka.clients.admin.GroupListing;
 /**
  * The internal topics of a Kafka Streams application. Confined to its command.
  *
- * @param foreign topics that are named like its own but may belong to another application; they are never deleted
- * @param byName whether only their names show that the topics are its own
+ * @param foreign topics whose names match but that may belong to another application; they are never deleted
+ * @param byName whether the topics were identified only by their names
  */
 record StreamsState(String application, List<String> topics, List<String> foreign, boolean byName, Admin admin) {
     /** The topology of a streams group names its topics. A classic group has none, so its topics are found by name. */
@@ -49,7 +49,7 @@ record StreamsState(String application, List<String> topics, List<String> foreig
                 admin);
     }
 
-    /** The topics whose names fit the application, whoever owns them. */
+    /** Returns the topics whose names match the application, regardless of their owner. */
     static List<String> namedLike(String groupId, Admin admin) throws InterruptedException, ExecutionException {
         return ApplicationTopics.of(groupId, admin.listTopics().names().get());
     }
@@ -99,7 +99,7 @@ record StreamsState(String application, List<String> topics, List<String> foreig
         return !longer.matches(".*-(COGROUP)?K(STREAM|TABLE)") && ApplicationTopics.isOf(longer, topic);
     }
 
-    /** Deletes them, and says what is left to do. */
+    /** Deletes the topics and returns the remaining manual steps. */
     List<String> delete() throws InterruptedException, ExecutionException {
         admin.deleteTopics(topics).all().get();
         return topics.isEmpty()

@@ -13,7 +13,7 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
-/** Reads the first record that a group has not consumed in each partition, if there is one, to tell how old it is. Confined to its command. */
+/** Reads the first unconsumed record of a group in each partition to determine its age. Confined to its command. */
 final class UnreadAges {
     private static final Duration TURN = Duration.ofMillis(200);
     private static final int FETCH_BYTES = 64 * 1024;
@@ -25,17 +25,17 @@ final class UnreadAges {
     }
 
     /**
-     * What there is to read behind some positions.
+     * The unconsumed records at a set of offsets.
      *
-     * @param timestampsMs of the first record in each partition; those that did not come in time are missing
-     * @param nothing partitions in which only markers and records of aborted transactions are left
+     * @param timestampsMs the timestamp of the first record in each partition; partitions that timed out are omitted
+     * @param nothing the partitions in which only markers and aborted records remain
      */
     record Unread(Map<TopicPartition, Long> timestampsMs, Set<TopicPartition> nothing) {}
 
     /**
-     * Looks behind positions.
+     * Reads the first record at or after each offset.
      *
-     * @param ends of the partitions, for readers of committed data
+     * @param ends the last stable offset of each partition
      */
     Unread behind(Map<TopicPartition, Long> positions, Map<TopicPartition, Long> ends) {
         Unread unread = new Unread(new HashMap<>(), new HashSet<>());

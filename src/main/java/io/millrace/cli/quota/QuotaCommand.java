@@ -7,7 +7,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Group of the commands about quotas. */
+/** Parent of the quota commands. */
 @Command(
         name = "quota",
         synopsisSubcommandLabel = "COMMAND",

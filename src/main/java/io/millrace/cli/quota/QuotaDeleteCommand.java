@@ -15,7 +15,7 @@ import org.apache.kafka.common.quota.ClientQuotaFilter;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** Takes all quotas of somebody away. */
+/** Deletes all quotas of an entity. */
 @Command(name = "delete", description = "Delete all quotas of a user, client ID or IP address.")
 final class QuotaDeleteCommand implements Callable<Integer> {
     private final Console console;

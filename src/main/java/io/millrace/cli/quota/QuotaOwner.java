@@ -7,9 +7,9 @@ import java.util.stream.Collectors;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
 import picocli.CommandLine.Option;
 
-/** Whom a quota is for, as somebody types it. Confined to its command. */
+/** The options that select a quota entity. Confined to its command. */
 final class QuotaOwner {
-    /** What stands for the default: no client id, user or address looks like it. */
+    /** Denotes the default entity. No client ID, user or IP address looks like it. */
     private static final String DEFAULT = "<default>";
 
     @Option(
@@ -48,7 +48,7 @@ final class QuotaOwner {
         }
     }
 
-    /** An entity for people, such as {@code user ann, client-id <default>}. */
+    /** Formats an entity for display, such as {@code user ann, client-id <default>}. */
     static String describe(ClientQuotaEntity entity) {
         return new TreeMap<>(entity.entries())
                 .entrySet().stream()

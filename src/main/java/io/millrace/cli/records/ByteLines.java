@@ -9,8 +9,8 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * Lines of an input as bytes. A line ends at a newline, and with text also at the carriage return before it, which Windows writes;
- * every other byte arrives unchanged. Confined to its user; the memory it takes is bounded by the longest line allowed.
+ * Splits input into lines of bytes. A line ends at LF or, in text mode, at CRLF; all other bytes are preserved. Memory
+ * use is bounded by the maximum line length. Not thread-safe.
  */
 final class ByteLines {
     private final InputStream in;
@@ -25,12 +25,14 @@ final class ByteLines {
         this.text = text;
     }
 
-    /** The number of the line that was given last, from 1 on. */
+    /** Returns the one-based number of the last line returned. */
     long lineNumber() {
         return lineNumber;
     }
 
-    /** The next line without its end; empty at the end of the input. A last line needs no newline. */
+    /**
+     * Returns the next line without its terminator, or empty at the end of the input. The last line needs no newline.
+     */
     Optional<byte[]> next() throws IOException {
         int next = in.read();
         if (next < 0) {

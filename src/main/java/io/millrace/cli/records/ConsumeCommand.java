@@ -28,8 +28,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * Reads records of a topic and prints them. Without a group what it reads leaves no trace at the broker; with one it is a
- * member that shares the partitions with others and commits what it has printed.
+ * Consumes and prints the records of a topic. Without a group, it leaves no state on the broker. With a group, it joins
+ * as a member and commits what it has printed.
  */
 @Command(
         name = "consume",
@@ -227,7 +227,7 @@ public final class ConsumeCommand implements Callable<Integer> {
                 remaining--;
             }
             if (console.records().checkError()) {
-                return; // Whoever read our output has left, as `head` does.
+                return; // The reader closed the pipe, as `head` does.
             }
             if (!follow) {
                 silence.check(records.isEmpty(), client.bootstrap());

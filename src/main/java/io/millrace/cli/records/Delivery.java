@@ -11,8 +11,8 @@ import org.apache.kafka.clients.producer.RecordMetadata;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What became of the records handed to a producer. Thread-safe because all it has is atomic: the producer's own thread
- * writes, the command reads.
+ * Tracks the results of the records sent to a producer. The producer's I/O thread writes and the command reads.
+ * Thread-safe because all state is atomic.
  */
 final class Delivery {
     private final AtomicLong handedOver = new AtomicLong();
@@ -24,15 +24,15 @@ final class Delivery {
     private record Failure(long recordNumber, Exception cause) {}
 
     /**
-     * A delivery in which nothing was handed over yet.
+     * Creates a tracker with no records sent.
      *
-     * @param refusals hears what brokers say to the producer; belongs to the caller
+     * @param refusals captures the errors that brokers return to the producer; owned by the caller
      */
     Delivery(ProducerRefusals refusals) {
         this.refusals = refusals;
     }
 
-    /** The callback for the next record that is handed over. */
+    /** Returns the callback for the next record sent. */
     Callback next() {
         long recordNumber = handedOver.incrementAndGet();
         return (RecordMetadata metadata, Exception failure) -> {
@@ -48,7 +48,7 @@ final class Delivery {
         return written.get();
     }
 
-    /** Throws when a record was not written: the rest of the input would be written out of order. */
+    /** Throws if a record failed, because the remaining input would be written out of order. */
     void requireNoFailure() {
         Failure failure = firstFailure.get();
         if (failure != null) {

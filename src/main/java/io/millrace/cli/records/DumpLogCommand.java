@@ -16,12 +16,12 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * Prints what the files of a log hold, ours or Kafka's: both have the same formats. Reads only, so that it may run beside
- * a node; what a node is just writing can look torn then.
+ * Prints the contents of Millrace or Kafka log files, which have the same formats. It is read-only and can run beside a
+ * broker, although data that is being written may then appear torn.
  */
 @Command(name = "dump-log", description = "Print and verify segment, index, snapshot and checkpoint files.")
 public final class DumpLogCommand implements Callable<Integer> {
-    /** Kafka's snapshots of its metadata are batches of records, unlike other checkpoints. */
+    /** Kafka's metadata snapshots contain record batches, unlike other checkpoint files. */
     private static final Pattern SNAPSHOT_OF_METADATA = Pattern.compile("\\d{20}-\\d{10}\\.checkpoint");
 
     private final Console console;

@@ -18,8 +18,8 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
 /**
- * Reads a topic as a member of a group: prints first and commits then, so a record may be printed twice after a crash and is
- * never left out. Confined to its command.
+ * Consumes a topic as a group member. It prints before it commits, so a crash may duplicate a record but never skips
+ * one. Confined to its command.
  */
 final class GroupReader {
     private static final Duration TURN = Duration.ofMillis(200);
@@ -30,7 +30,7 @@ final class GroupReader {
     private final String groupId;
     private final boolean readCommitted;
 
-    /** Ends of partitions as they were when this member was given them. */
+    /** The end offsets of the partitions at the time they were assigned to this member. */
     private final Map<TopicPartition, Long> endsExclusive = new HashMap<>();
 
     GroupReader(ClientOptions client, PrintStream out, String topic, String groupId, boolean readCommitted) {
@@ -41,7 +41,9 @@ final class GroupReader {
         this.readCommitted = readCommitted;
     }
 
-    /** Reads until {@code maxMessages} are printed or, unless it follows, its partitions are at their ends. */
+    /**
+     * Reads until {@code maxMessages} are printed or, unless following, until all assigned partitions are exhausted.
+     */
     void read(RecordPrinter printer, long maxMessages, boolean follow) throws IOException {
         try (var consumer =
                 new KafkaConsumer<>(properties(), new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
@@ -59,7 +61,7 @@ final class GroupReader {
                     }
                 }
                 if (out.checkError()) {
-                    return; // Whoever read our output has left, and has perhaps not seen the last records.
+                    return; // The reader closed the pipe and may not have seen the last records.
                 }
                 if (!printed.isEmpty()) {
                     consumer.commitSync(printed);

@@ -11,12 +11,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Prints the entries of an index or producer snapshot file; holds one entry in memory.
+ * Prints the entries of an index or producer snapshot file, holding one entry in memory at a time.
  *
- * <p>Entries: {@code .index} relative offset 4, position 4; {@code .timeindex} timestamp 8, relative offset 4;
- * {@code .txnindex} version 2, producer id 8, first, last and last stable offset 8 each; {@code .snapshot} after a header of
- * version 2, CRC32C 4, count 4: producer id 8, epoch 2, last sequence 4, last offset 8, offset delta 4, timestamp 8,
- * coordinator epoch 4, first offset of the open transaction 8. Relative offsets count from the number in the file's name.
+ * <p>Entry layouts, with sizes in bytes. Relative offsets are relative to the base offset in the file name.
+ *
+ * <ul>
+ * <li>{@code .index}: relative offset 4, position 4.
+ * <li>{@code .timeindex}: timestamp 8, relative offset 4.
+ * <li>{@code .txnindex}: version 2, producer ID 8, first offset 8, last offset 8, last stable offset 8.
+ * <li>{@code .snapshot}, after a header of version 2, CRC32C 4, count 4: producer ID 8, epoch 2, last sequence 4, last
+ *     offset 8, offset delta 4, timestamp 8, coordinator epoch 4, first offset of the open transaction 8.
+ * </ul>
  */
 final class IndexDump {
     private static final int SNAPSHOT_HEADER_BYTES = 10;
@@ -30,7 +35,7 @@ final class IndexDump {
         this.kind = kind;
     }
 
-    /** Returns the number of faults found. */
+    /** Returns the number of errors found. */
     int print(Path file) throws IOException {
         long baseOffset = baseOffsetOf(file);
         int entryBytes = entryBytes();
@@ -68,7 +73,7 @@ final class IndexDump {
         };
     }
 
-    /** False when the entry is not above the one before, so that a search would go wrong from here on. */
+    /** Returns false if the entry is not greater than the previous one, which would break lookups. */
     private boolean printEntry(ByteBuffer entry, long baseOffset) {
         long key = switch (kind) {
             case "index" -> offsetEntry(entry, baseOffset);
@@ -115,7 +120,10 @@ final class IndexDump {
         return producerId;
     }
 
-    /** Kafka allocates the indexes of an active segment ahead; no entry of theirs is all zeros, of other files one may be. */
+    /**
+     * Kafka preallocates the offset and time indexes of an active segment. A real entry is never all zeros there, but
+     * may be in other files.
+     */
     private boolean isAllocatedAhead(ByteBuffer entry) {
         if (!kind.equals("index") && !kind.equals("timeindex")) {
             return false;

@@ -14,7 +14,7 @@ import java.nio.charset.UnsupportedCharsetException;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** Options that say how lines of an input are to be read: as text, which is the rule, or as the bytes they are. Confined to its command. */
+/** Options that select how input lines are read: as text (the default) or as raw bytes. Confined to its command. */
 final class InputText {
     @Option(
             names = "--encoding",
@@ -45,7 +45,7 @@ final class InputText {
         }
     }
 
-    /** Says once that a line is not the text that it should be; it is written all the same, for a record may be anything. */
+    /** Warns once if a line is not valid text. The line is still produced, because a record may contain any bytes. */
     void look(byte[] line, long number, Console console) {
         if (raw || complained) {
             return;

@@ -14,8 +14,8 @@ import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One JSON object a line. Key, value and header values are strings; what is not UTF-8 is Base64 in a field with the
- * suffix {@code Base64} instead, so that nothing is lost. Confined to its user.
+ * Prints one JSON object per line. Keys, values and header values are strings. Data that is not UTF-8 is Base64-encoded
+ * in a field with the suffix {@code Base64} instead, so nothing is lost. Not thread-safe.
  */
 final class JsonRecordPrinter implements RecordPrinter {
     private final JsonGenerator json;

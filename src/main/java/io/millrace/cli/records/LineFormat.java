@@ -6,7 +6,7 @@ import java.util.Arrays;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** How a line of input becomes key and value. Immutable. */
+/** Parses an input line into a key and a value. Immutable. */
 final class LineFormat {
     private final Optional<byte[]> keySeparator;
     private final Optional<byte[]> nullMarker;
@@ -19,13 +19,13 @@ final class LineFormat {
     }
 
     /** Key and value of one record; either may be null. */
-    @SuppressWarnings("ArrayRecordComponent") // Carried from here to the producer; never compared.
+    @SuppressWarnings("ArrayRecordComponent") // Only passed to the producer; never compared.
     record KeyValue(byte @Nullable [] key, byte @Nullable [] value) {}
 
     /**
-     * Splits at the first separator, which every line must have when one is set.
+     * Splits a line at the first separator. If a separator is configured, every line must contain it.
      *
-     * @param where the line is, as the beginning of a sentence
+     * @param where the location of the line, used at the start of an error message
      */
     KeyValue parse(byte[] line, String where) {
         if (keySeparator.isEmpty()) {

@@ -42,12 +42,12 @@ import picocli.CommandLine.Parameters;
                     + " feeds unchanged."
         })
 public final class ProduceCommand implements Callable<Integer> {
-    /** Largest record this command sends; whether that is too large is the broker's decision. */
+    /** The largest record that this command sends. The broker enforces its own limit. */
     private static final int MAX_RECORD_BYTES = 32 << 20;
 
     private final Console console;
 
-    /** Makes the bytes of a record of those of a line. */
+    /** Encodes the bytes of a line as the bytes of a record. */
     private interface Encoding {
         LineFormat.KeyValue encode(LineFormat.KeyValue line, String where);
     }
@@ -156,7 +156,7 @@ public final class ProduceCommand implements Callable<Integer> {
                 send(producer, encoding.encode(parsed, where), recordHeaders, delivery);
             }
             ByteLines lines = inputText.lines(input, MAX_RECORD_BYTES);
-            long emptyLine = 0; // The first of those behind the last record: files often end in some.
+            long emptyLine = 0; // First empty line since the last record; files often end in some.
             for (var line = lines.next(); line.isPresent(); line = lines.next()) {
                 if (line.get().length == 0 && !mayBeEmpty()) {
                     emptyLine = emptyLine == 0 ? lines.lineNumber() : emptyLine;
@@ -187,7 +187,7 @@ public final class ProduceCommand implements Callable<Integer> {
         }
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // The callback tells what the future would.
+    @SuppressWarnings("FutureReturnValueIgnored") // The callback reports the result.
     private void send(
             Producer<byte[], byte[]> producer,
             LineFormat.KeyValue line,
@@ -231,7 +231,7 @@ public final class ProduceCommand implements Callable<Integer> {
                 throw Topics.missingPartition(topic, partition.get(), count);
             }
         } catch (TimeoutException e) {
-            // The client waits for topics that are not there yet, and tells what it last heard when it gives up.
+            // The client waits for missing topics to appear, and reports the last error when it times out.
             throw e.getCause() instanceof UnknownTopicOrPartitionException
                     ? Topics.missing(topic, client.bootstrap())
                     : e;

@@ -22,8 +22,8 @@ import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decodes keys and values by the schemas of a registry, which is asked once for each. What cannot be decoded stays as it is, and is said
- * once. Confined to its command.
+ * Decodes keys and values with schemas from a registry, fetching each schema once. Data that cannot be decoded is left
+ * unchanged and reported once. Confined to its command.
  */
 final class RecordSchemas {
     private final SchemaClient registry;
@@ -36,7 +36,7 @@ final class RecordSchemas {
         this.console = console;
     }
 
-    /** The record with JSON where schemas describe its key and value. */
+    /** Returns the record with its key and value converted to JSON, if they have schemas. */
     ConsumerRecord<byte[], byte[]> decoded(ConsumerRecord<byte[], byte[]> record) {
         return new ConsumerRecord<>(
                 record.topic(),

@@ -15,7 +15,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Asks a registry for schemas. It need not be ours: the paths are those of Confluent's. Thread-safe because it has no mutable state. */
+/**
+ * A client for any schema registry that implements Confluent's REST API. Thread-safe because it has no mutable state.
+ */
 final class SchemaClient {
     private static final int NOT_FOUND = 404;
 
@@ -25,10 +27,13 @@ final class SchemaClient {
         this.registry = registry;
     }
 
-    /** The newest version of a subject. Immutable. */
+    /** The latest version of a subject. Immutable. */
     record Latest(int id, Outcome<ParsedSchema> schema) {}
 
-    /** The schema that a record names, or why it cannot be used; empty when the registry has none. */
+    /**
+     * Returns the schema that a record references or the reason it is unusable, or empty if the registry does not have
+     * it.
+     */
     Optional<Outcome<ParsedSchema>> find(SchemaTag tag) {
         return ask(tag instanceof SchemaTag.Id named
                         ? "/schemas/ids/" + named.id()
@@ -36,7 +41,7 @@ final class SchemaClient {
                 .map(this::parsed);
     }
 
-    /** The schema to write by; empty when there is no such subject. */
+    /** Returns the latest schema of a subject, or empty if the subject does not exist. */
     Optional<Latest> latest(String subject) {
         return ask("/subjects/" + NodeHttp.escaped(subject) + "/versions/latest")
                 .map(found -> new Latest(found.getInteger("id"), parsed(found)));
@@ -50,7 +55,7 @@ final class SchemaClient {
                         .map(SchemaClient::text));
     }
 
-    /** Anything but a schema, or none, ends the command with what the registry says. */
+    /** Any response other than a schema or "not found" fails the command with the registry's error. */
     private Optional<JsonObject> ask(String path) {
         try {
             Answer answer = registry.send("GET", path, "");

@@ -13,8 +13,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes of JSON what the newest schemas of a topic describe, as serializers do. Keys of a topic without a schema for them stay text.
- * Immutable.
+ * Serializes JSON with the latest schemas of a topic, as a registry serializer would. Keys remain text if the topic has
+ * no key schema. Immutable.
  */
 final class SchemaEncoder {
     private final Optional<Chosen> key;
@@ -22,7 +22,7 @@ final class SchemaEncoder {
 
     private record Chosen(int id, ParsedSchema schema) {}
 
-    /** Asks for the schemas of a topic; without one for its values it ends the command. */
+    /** Fetches the schemas of a topic. Fails the command if there is no value schema. */
     SchemaEncoder(SchemaClient registry, String topic) {
         this.value = chosen(registry, topic + "-value");
         this.key = chosen(registry, topic + "-key");
@@ -37,7 +37,7 @@ final class SchemaEncoder {
                 .map(latest -> new Chosen(latest.id(), orFailure(latest.schema(), "Subject " + subject + ": ", "")));
     }
 
-    /** @param where the JSON is, as the beginning of a sentence */
+    /** @param where the location of the JSON, used at the start of an error message */
     KeyValue encode(KeyValue json, String where) {
         return new KeyValue(encode(json.key(), key, where), encode(json.value(), value, where));
     }
@@ -58,7 +58,7 @@ final class SchemaEncoder {
         if (outcome instanceof Done<T> done) {
             return done.value();
         }
-        // Each text is one line, and which one of the input is said in front.
+        // Each document is one line, and the message already starts with the input line number.
         String why = ((Refused<T>) outcome).refusal().message().replace("(line 1, column ", "(column ");
         throw CommandFailure.failed(before + why + after);
     }

@@ -21,10 +21,10 @@ import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Prints the batches of a segment file and, when deep, their records; holds one batch in memory. */
+/** Prints the batches of a segment file and, in deep mode, their records. Holds one batch in memory at a time. */
 final class SegmentDump {
     private static final int CHUNK_BYTES = 64 << 10;
-    /** Space is prepared up to a border of pages. */
+    /** Preallocated space ends on a page boundary. */
     private static final int PAGE_BYTES = 4096;
 
     private final Console console;
@@ -38,7 +38,7 @@ final class SegmentDump {
         this.deep = deep;
     }
 
-    /** Returns the number of faults found. */
+    /** Returns the number of errors found. */
     int print(Path file) throws IOException {
         long sizeBytes = Files.size(file);
         long position = 0;
@@ -61,7 +61,7 @@ final class SegmentDump {
         return faults;
     }
 
-    /** Whether what follows cannot be a batch: none has a size of nothing. */
+    /** Returns whether zeros follow. They cannot start a batch, because no batch has size zero. */
     private static boolean beginsWithZeros(DataInputStream in) throws IOException {
         in.mark(RecordBatch.HEADER_BYTES);
         byte[] header = in.readNBytes(RecordBatch.HEADER_BYTES);
@@ -69,7 +69,7 @@ final class SegmentDump {
         return isZeros(header);
     }
 
-    /** How many bytes a node has prepared for more records; 0, and a fault, where something stands behind the zeros. */
+    /** Returns the number of preallocated bytes. Reports an error and returns 0 if data follows the zeros. */
     private long zeros(DataInputStream in, long position, long remaining) throws IOException {
         for (byte[] next = in.readNBytes(CHUNK_BYTES); next.length > 0; next = in.readNBytes(CHUNK_BYTES)) {
             if (!isZeros(next)) {
@@ -88,7 +88,7 @@ final class SegmentDump {
         return true;
     }
 
-    /** Size of the batch, or 0 when nothing behind this point can be read. */
+    /** Returns the size of the batch, or 0 if nothing after this point is readable. */
     private int printBatch(DataInputStream in, long position, long remaining) throws IOException {
         in.mark(OldRecordReader.PREFIX_BYTES);
         byte[] prefix = in.readNBytes(OldRecordReader.PREFIX_BYTES);
@@ -123,7 +123,7 @@ final class SegmentDump {
         return sizeBytes;
     }
 
-    /** An entry of the formats before batches: one record, or compressed ones. */
+    /** Prints an entry in a legacy message format: one record, or a compressed message set. */
     private int printOld(byte[] entry, long position) {
         List<String> lines = new ArrayList<>();
         long first = -1;

@@ -3,7 +3,7 @@ package io.millrace.cli.records;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.common.Clock;
 
-/** Gives up on a broker that has stopped sending what it said it has. Confined to its user. */
+/** Times out when a broker stops returning records that it reported to have. Not thread-safe. */
 final class SilenceLimit {
     private final Clock clock;
     private final int maxSilenceMs;
@@ -15,7 +15,7 @@ final class SilenceLimit {
         this.lastHeardNanos = clock.nowNanos();
     }
 
-    /** Notes whether the last poll brought nothing; throws when that has been so for too long. */
+    /** Records whether the last poll was empty, and throws if polls have been empty for too long. */
     void check(boolean nothingCame, String bootstrap) {
         long nowNanos = clock.nowNanos();
         if (!nothingCame) {

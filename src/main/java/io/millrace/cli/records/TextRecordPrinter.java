@@ -9,11 +9,9 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One line for a person: the chosen columns, then the value, its bytes as they are. Confined to its user.
- */
+/** Prints a record as a human-readable line: the selected columns, then the raw value. Not thread-safe. */
 final class TextRecordPrinter implements RecordPrinter {
-    /** What may stand in front of the value, in this order. */
+    /** The columns that may precede the value, in output order. */
     enum Column {
         TIMESTAMP,
         PARTITION,

@@ -13,16 +13,16 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.acl.AclBindingFilter;
 
 /**
- * The roles of a cluster: those that somebody has, and those that only rules name. Immutable.
+ * The roles of a cluster: those with members, and those that appear only in ACLs. Immutable.
  *
- * @param byName in order
+ * @param byName the roles, sorted by name
  */
 record KnownRoles(SortedMap<String, Role> byName) {
     /**
      * One role.
      *
-     * @param members who has it, in order
-     * @param rules what is allowed and refused to whoever has it
+     * @param members the members, sorted
+     * @param rules the ACLs that apply to its members
      */
     record Role(List<String> members, List<AccessRule> rules) {
         private static Role none() {

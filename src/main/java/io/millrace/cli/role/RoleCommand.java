@@ -7,7 +7,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Group of the commands about roles. */
+/** Parent of the role commands. */
 @Command(
         name = "role",
         synopsisSubcommandLabel = "COMMAND",

@@ -27,7 +27,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Takes a role from everybody and removes the rules for it, after showing both and asking: another role of the name begins anew. */
+/**
+ * Removes all members and ACLs of a role, after showing them and asking for confirmation. A later role of the same name
+ * starts empty.
+ */
 @Command(name = "delete", description = "Delete a role, its memberships and its ACLs. Prompts for confirmation.")
 final class RoleDeleteCommand implements Callable<Integer> {
     private final Console console;
@@ -73,7 +76,7 @@ final class RoleDeleteCommand implements Callable<Integer> {
         return plan;
     }
 
-    /** One request, so that nobody has the role without its rules in between. */
+    /** Uses one request, so that no member ever has the role without its ACLs. */
     private static List<AclBindingFilter> filters(String name) {
         String principal = Roles.principal(name);
         return List.of(

@@ -12,7 +12,7 @@ import org.apache.kafka.clients.admin.Admin;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** Gives a role to users and groups; it need not be made before. */
+/** Grants a role to users and groups. The role does not have to exist yet. */
 @Command(
         name = "grant",
         aliases = "create",

@@ -10,7 +10,7 @@ import org.apache.kafka.clients.admin.Admin;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** Lists roles with who has them. */
+/** Lists roles and their members. */
 @Command(name = "list", description = "List roles with their ACL counts and members.")
 final class RoleListCommand implements Callable<Integer> {
     private final Console console;

@@ -16,7 +16,7 @@ import org.apache.kafka.common.acl.AclBinding;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** Takes a role from users and groups. */
+/** Revokes a role from users and groups. */
 @Command(
         name = "revoke",
         description = {"Revoke a role from users and groups.", "  millrace role revoke analyst ann group:ops"})

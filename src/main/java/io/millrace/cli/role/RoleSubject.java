@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import picocli.CommandLine.Parameters;
 
-/** A role and some who get or lose it. Confined to its command. */
+/** The arguments that name a role and the members to add or remove. Confined to its command. */
 final class RoleSubject {
     @Parameters(index = "0", paramLabel = "role", description = "Name of the role.")
     private String role = "";
@@ -21,12 +21,12 @@ final class RoleSubject {
                     + " identity provider.")
     private List<String> who = List.of();
 
-    /** Those who are to get the role. */
+    /** Returns the members to add. */
     List<RoleMember> gaining() {
         return members(RoleMember::complaintOfGrant);
     }
 
-    /** Those who are to lose it, also under names that nobody would get today. */
+    /** Returns the members to remove. Also accepts names that are not valid for new members. */
     List<RoleMember> losing() {
         return members(RoleMember::complaint);
     }

@@ -1,5 +1,6 @@
 /**
- * The {@code role} commands, by Kafka's own requests for rules. May use cli.acl, cli.client, cli.terminal, security.access and common.
+ * The {@code role} commands, implemented with Kafka's ACL requests. May use cli.acl, cli.client, cli.terminal,
+ * security.access and common.
  */
 @NullMarked
 package io.millrace.cli.role;

@@ -7,9 +7,9 @@ import io.vertx.core.json.JsonObject;
 import java.util.List;
 import picocli.CommandLine.Mixin;
 
-/** The registry that a command works with: that of any node. Confined to its command. */
+/** A command's access to the schema registry, which any broker serves. Confined to its command. */
 final class Registry {
-    /** There is no such subject, or none that can be seen. */
+    /** The subject does not exist or is not visible. */
     private static final int SUBJECT_NOT_FOUND = 40401;
 
     @Mixin
@@ -27,7 +27,9 @@ final class Registry {
         return node().ask(path);
     }
 
-    /** The versions of a subject that can be seen, or with all that are hidden; none where there is no subject. */
+    /**
+     * Returns the versions of a subject, optionally including soft-deleted ones. Empty if the subject does not exist.
+     */
     List<Integer> versions(String subject, boolean withDeleted) throws InterruptedException {
         NodeHttp.Answer answer = node().send("GET", path(subject) + "/versions?deleted=" + withDeleted, "");
         return answer.errorCode() == SUBJECT_NOT_FOUND

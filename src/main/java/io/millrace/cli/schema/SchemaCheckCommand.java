@@ -10,7 +10,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** Tells whether a schema could be registered, for builds that want to know before they release. */
+/** Checks whether a schema could be registered, for example in a build before a release. */
 @Command(
         name = "check",
         description = {

@@ -7,7 +7,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Group of the commands about schemas. */
+/** Parent of the schema commands. */
 @Command(name = "schema", synopsisSubcommandLabel = "COMMAND", description = "Manage schemas in the schema registry.")
 public final class SchemaCommand implements Runnable {
     @Spec

@@ -16,7 +16,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Deletes a subject or one version of it, after showing what goes and asking. */
+/** Deletes a subject or one of its versions, after showing the plan and asking for confirmation. */
 @Command(
         name = "delete",
         description = {

@@ -25,7 +25,7 @@ import java.util.regex.Pattern;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** A schema in a file, as a request to the registry. Confined to its command. */
+/** Reads a schema file into a registry request. Confined to its command. */
 final class SchemaFile {
     private static final Pattern REFERENCE = Pattern.compile("(.+)=(.+):(\\d+)");
     private static final Map<String, String> TYPES =
@@ -90,7 +90,7 @@ final class SchemaFile {
                 .put("version", Integer.parseInt(parts.group(3)));
     }
 
-    /** Editors save text in more encodings than one. */
+    /** Editors save text in various encodings. */
     private String text(Console console) throws IOException {
         byte[] bytes;
         try {
@@ -117,7 +117,7 @@ final class SchemaFile {
         }
     }
 
-    /** A code page cannot be told from another one, so that a character of one would be lost without a word. */
+    /** Legacy code pages cannot be told apart, so decoding them leniently would silently corrupt characters. */
     private String decoded(ByteBuffer utf8) {
         CharBuffer text = CharBuffer.allocate(utf8.remaining());
         if (StandardCharsets.UTF_8.newDecoder().decode(utf8, text, true).isError()) {

@@ -14,7 +14,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Shows a schema: what it is on standard error, and its text on standard output, so that it can be saved. */
+/**
+ * Shows a schema. Its metadata goes to standard error and its text to standard output, so that it can be redirected to
+ * a file.
+ */
 @Command(
         name = "show",
         description = {
@@ -75,7 +78,7 @@ final class SchemaShowCommand implements Callable<Integer> {
         try {
             return raw ? stored : Json.encodePrettily(Json.decodeValue(stored));
         } catch (DecodeException noJson) {
-            return stored; // Protobuf is not written in JSON.
+            return stored; // Protobuf schemas are not JSON.
         }
     }
 }

@@ -1,6 +1,4 @@
-/**
- * The {@code schema} commands, which ask the HTTP port of a node. May use cli.client, cli.terminal and common.
- */
+/** The {@code schema} commands, which use the broker's HTTP API. May use cli.client, cli.terminal and common. */
 @NullMarked
 package io.millrace.cli.schema;
 

@@ -5,11 +5,11 @@ import io.millrace.cli.terminal.ExitCode;
 import java.time.Duration;
 
 /**
- * The clean stop of a node, as a person or a supervisor sees it: says what it waits for, and gives up on a step that does
- * not end, as with a disk that hangs, since the process would otherwise answer SIGKILL only.
+ * Supervises a broker's clean shutdown. It reports the step being waited for, and abandons a step that does not finish,
+ * for example on a hung disk. Otherwise only SIGKILL could stop the process.
  *
- * <p>Giving up loses nothing that was acknowledged: the next start recovers as after a crash. Confined to the thread that
- * stops the process; the node stops on a thread of its own.
+ * <p>Abandoning the shutdown loses no acknowledged data: the next startup recovers as after a crash. Confined to the
+ * thread that stops the process; the broker stops on a separate thread.
  */
 final class CleanStop {
     private static final Duration BETWEEN_REPORTS = Duration.ofSeconds(10);
@@ -22,13 +22,15 @@ final class CleanStop {
         this(console, BETWEEN_REPORTS);
     }
 
-    /** As the other constructor, with {@code betweenReports} instead of ten seconds; a step may take twelve times that. */
+    /**
+     * Reports every {@code betweenReports} instead of every ten seconds. A step times out after twelve such intervals.
+     */
     CleanStop(Console console, Duration betweenReports) {
         this.console = console;
         this.betweenReportsMs = betweenReports.toMillis();
     }
 
-    /** Stops the node and returns the exit code of the process. */
+    /** Stops the broker and returns the process exit code. */
     int run(RunningNode node) {
         CloseAttempt attempt = new CloseAttempt(node);
         Thread closing = new Thread(attempt, "stop");

@@ -29,8 +29,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * Starts a cluster on this machine, each node a process of its own, and stops it with SIGTERM or Ctrl-C. What the nodes say
- * is shown with their number in front.
+ * Starts a local cluster with one process per broker, and stops it on SIGTERM or Ctrl-C. Each broker's output is
+ * prefixed with its ID.
  */
 @Command(
         name = "dev-cluster",
@@ -42,7 +42,7 @@ public final class DevClusterCommand implements Callable<Integer> {
     private final Console console;
     private final Clock clock;
     private volatile boolean stopping;
-    /** Whether a node ended before it was ready; the others would wait for it for ever. */
+    /** Whether a broker exited before it was ready. The others would wait for it forever. */
     private volatile boolean incomplete;
 
     @Option(names = "--brokers", paramLabel = "count", description = "Number of brokers. Default: ${DEFAULT-VALUE}.")
@@ -90,7 +90,7 @@ public final class DevClusterCommand implements Callable<Integer> {
         nodes = count;
     }
 
-    /** The key by which the nodes know each other; made by the first start. */
+    /** The CA file with which the brokers authenticate each other, created on the first run. */
     private Path authority() {
         return data.resolve("cluster-ca.pem");
     }
@@ -132,7 +132,7 @@ public final class DevClusterCommand implements Callable<Integer> {
         for (Process process : processes) {
             process.waitFor();
         }
-        return ExitCode.FAILED; // Ctrl-C ends this process from the shutdown hook; here, every node went by itself.
+        return ExitCode.FAILED; // Ctrl-C exits from the shutdown hook, so here all brokers exited on their own.
     }
 
     private List<String> commandLine(int node) {
@@ -141,8 +141,8 @@ public final class DevClusterCommand implements Callable<Integer> {
                 .mapToObj(index -> "127.0.0.1:" + (clusterPort + index))
                 .collect(Collectors.joining(","));
         List<String> command = new ArrayList<>(List.of(java));
-        command.addAll(
-                ManagementFactory.getRuntimeMXBean().getInputArguments()); // Heap and the like as this process has it.
+        command.addAll(ManagementFactory.getRuntimeMXBean()
+                .getInputArguments()); // Inherit the heap size and other JVM options.
         command.addAll(program(System.getProperty("java.class.path")));
         command.addAll(List.of(
                 "start",
@@ -166,7 +166,7 @@ public final class DevClusterCommand implements Callable<Integer> {
         return command;
     }
 
-    /** The fat jar opens by its manifest what Hazelcast looks into; classes on a path do without. */
+    /** The fat jar's manifest opens the JDK packages that Hazelcast accesses. A plain class path runs without them. */
     private static List<String> program(String classPath) {
         boolean fatJar = classPath.endsWith(".jar") && !classPath.contains(File.pathSeparator);
         return fatJar ? List.of("-jar", classPath) : List.of("-cp", classPath, "io.millrace.Main");
@@ -197,7 +197,7 @@ public final class DevClusterCommand implements Callable<Integer> {
     private void stop(List<Process> processes, List<Thread> relays) {
         int exitCode = incomplete ? ExitCode.FAILED : ExitCode.OK;
         stopping = true;
-        processes.forEach(process -> process.toHandle().destroy()); // Process.destroy would close what it still says.
+        processes.forEach(process -> process.toHandle().destroy()); // Process.destroy would close the output streams.
         for (Process process : processes) {
             try {
                 if (!process.waitFor(STOP_PATIENCE_SECONDS, TimeUnit.SECONDS)) {
@@ -208,7 +208,7 @@ public final class DevClusterCommand implements Callable<Integer> {
             }
         }
         relays.forEach(DevClusterCommand::awaitLastWords);
-        // A signal would make the JVM exit with 128 + its number; a clean stop that was asked for is success.
+        // After a signal the JVM would exit with 128 + the signal number, but a requested clean shutdown is a success.
         Runtime.getRuntime().halt(exitCode);
     }
 

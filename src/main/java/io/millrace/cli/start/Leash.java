@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Ends this process when standard input does, and removes a directory with all that is in it: for a node that belongs to a test. The
- * input ends when the test closes it or when its process is gone, by whatever means. Thread-safe because it has no state.
+ * Deletes a directory and exits this process when standard input closes. Used for test brokers, whose input closes when
+ * the test closes it or the test process dies for any reason. Thread-safe because it has no state.
  */
 final class Leash {
     private static final int ATTEMPTS = 5;
@@ -30,15 +30,15 @@ final class Leash {
         try {
             input.transferTo(OutputStream.nullOutputStream());
         } catch (IOException broken) {
-            // It has ended, too.
+            // Treat as end of input.
         }
         for (int attempt = 0; attempt < ATTEMPTS && Files.exists(directory); attempt++) {
             remove(directory);
         }
-        Runtime.getRuntime().halt(ExitCode.OK); // Nothing is left that a clean stop would be for.
+        Runtime.getRuntime().halt(ExitCode.OK); // The data is gone, so a clean shutdown is pointless.
     }
 
-    /** As much as can be removed: the node goes on writing meanwhile, and whoever has it on the leash looks after the rest. */
+    /** Deletes as much as possible. The broker keeps writing meanwhile, and the parent process cleans up the rest. */
     private static void remove(Path directory) {
         try (Stream<Path> found = Files.walk(directory)) {
             List<Path> deepestFirst = found.sorted(Comparator.reverseOrder()).toList();
@@ -46,7 +46,7 @@ final class Leash {
                 Files.deleteIfExists(path);
             }
         } catch (IOException | UncheckedIOException changed) {
-            // The next attempt sees what came or went.
+            // The next attempt handles files that appeared or vanished.
         }
     }
 }

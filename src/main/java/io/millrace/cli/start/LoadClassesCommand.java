@@ -20,15 +20,16 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * Loads the classes of a lone node and of a cluster's node by starting both kinds in this JVM, for {@code bin/share-classes}: a JVM
- * with {@code -XX:ArchiveClassesAtExit} then writes them all to one archive. The nodes end with the process.
+ * Loads the classes of a standalone and a clustered broker by starting both kinds in this JVM, for {@code
+ * bin/share-classes}. A JVM with {@code -XX:ArchiveClassesAtExit} then writes them to one CDS archive. The brokers stop
+ * with the process.
  */
 @Command(
         name = "load-classes",
         hidden = true,
         description = "Start brokers on free ports and exit when they are ready.")
 public final class LoadClassesCommand implements Callable<Integer> {
-    private static final int NODES = 3; // A cluster forms with a majority of three, and no sooner.
+    private static final int NODES = 3; // A cluster forms only once a majority of three brokers is up.
     private static final int PATIENCE_SECONDS = 120;
 
     private final NodeStarter starter;

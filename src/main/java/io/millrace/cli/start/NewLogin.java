@@ -4,12 +4,12 @@ import io.millrace.common.Secret;
 import java.nio.file.Path;
 
 /**
- * The login of a user that a node has made for itself. Immutable.
+ * The credentials of the initial user that a broker generated. Immutable.
  *
- * @param file has it too, with all else that a client needs
+ * @param file a file with the credentials and all other settings that a client needs
  */
 public record NewLogin(String user, Secret password, Path file) {
-    /** In words; the password is for a person at a terminal only, and not for what collects the output. */
+    /** Formats the credentials. The password is shown only on a terminal, never in captured output. */
     String text(boolean toPerson) {
         return toPerson
                 ? "First start: created user " + user + " with password " + password.reveal() + "  (saved in " + file

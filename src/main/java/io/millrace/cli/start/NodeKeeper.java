@@ -12,10 +12,10 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Runs a node until the process is told to end, and starts it again in between when it asks for that.
+ * Runs a broker until the process is asked to exit, and restarts the broker when it requests that.
  *
- * <p>Thread-safe: {@link #run} waits on the thread of the command, {@link #end} comes from the JVM's shutdown. Whoever has the
- * lock stops the node, and the other finds none.
+ * <p>Thread-safe: {@link #run} blocks the command's thread, and {@link #end} is called from the JVM shutdown hook. The
+ * thread that holds the lock stops the broker, and the other finds none running.
  */
 final class NodeKeeper {
     private final Console console;
@@ -30,10 +30,11 @@ final class NodeKeeper {
     }
 
     /**
-     * Starts the node and says so; returns only when the node had to start again and could not be stopped for it.
+     * Starts the broker and prints the ready line. Returns only if the broker needed a restart and could not be
+     * stopped.
      *
-     * @param beganMs when the start began, in ms since the epoch
-     * @return the exit code of the process
+     * @param beganMs when startup began, in ms since the epoch
+     * @return the process exit code
      */
     int run(long beganMs) throws InterruptedException {
         long sinceMs = beganMs;
@@ -55,7 +56,7 @@ final class NodeKeeper {
         running = Optional.of(node);
     }
 
-    /** Stops the node cleanly; the exit code for that, or empty when none is running. */
+    /** Shuts the broker down cleanly and returns the exit code, or empty if no broker is running. */
     synchronized Optional<Integer> end() {
         Optional<Integer> exitCode = running.map(new CleanStop(console)::run);
         running = Optional.empty();

@@ -1,12 +1,16 @@
 package io.millrace.cli.start;
 
-/** How {@code start} brings a node up; given by the composition root, so that the command line does not know it. */
+/**
+ * Starts a broker for the {@code start} command. The composition root provides it, so the CLI does not depend on the
+ * broker.
+ */
 @FunctionalInterface
 public interface NodeStarter {
     /**
-     * Starts a node and returns once clients can use it.
+     * Starts a broker and returns when it is ready for clients.
      *
-     * @throws CommandFailure with a sentence for a person: unknown key, port in use, directory not usable
+     * @throws CommandFailure with a user-facing message, for example for an unknown key, a port in use or an unusable
+     *     directory
      */
     RunningNode start(StartRequest request);
 }

@@ -2,34 +2,34 @@ package io.millrace.cli.start;
 
 import java.util.List;
 
-/** A node that is about to get back what its cluster had in the object store. Confined to the thread that made it. */
+/** A planned restore of a broker from its cluster's remote storage. Confined to the thread that created it. */
 public interface Restoration extends AutoCloseable {
-    /** What will be there and what will not, in sentences. */
+    /** Describes what will and will not be restored. */
     List<String> plan();
 
-    /** A line for each range of records that the bucket should have and has not. */
+    /** Returns one line for each range of records that is missing from the bucket. */
     List<String> missing();
 
     /**
-     * Fills the node's directories and verifies them.
+     * Restores the broker's directories and verifies them.
      *
      * @param allowMissing whether logs that fail the verification are kept
      * @return the result of the verification
-     * @throws io.millrace.cli.terminal.CommandFailure with a sentence for a person; what was begun can be begun again
+     * @throws io.millrace.cli.terminal.CommandFailure with a user-facing message; the restore can be run again
      */
     List<String> carryOut(boolean allowMissing);
 
     @Override
     void close();
 
-    /** Finds out what there is; given by the composition root. */
+    /** Plans a restore. Provided by the composition root. */
     @FunctionalInterface
     interface Maker {
         /**
-         * Reads the plan; nothing is changed yet.
+         * Builds the plan without changing anything.
          *
-         * @param cluster id of the cluster; empty where the store has only one
-         * @throws io.millrace.cli.terminal.CommandFailure with a sentence for a person
+         * @param cluster the cluster ID; may be empty if remote storage holds only one cluster
+         * @throws io.millrace.cli.terminal.CommandFailure with a user-facing message
          */
         Restoration plan(StartRequest request, String cluster);
     }

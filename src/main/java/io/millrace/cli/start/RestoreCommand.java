@@ -15,7 +15,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Makes the directories of a node anew out of what its cluster had in the object store. */
+/** Rebuilds a broker's directories from its cluster's remote storage. */
 @Command(
         name = "restore",
         description = {

@@ -17,8 +17,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * Starts a node in this process and keeps it until SIGTERM or Ctrl-C, which stop it cleanly with exit code 0. Results on
- * {@code out} are one ready line; the log goes to {@code err}.
+ * Runs a broker in this process until SIGTERM or Ctrl-C, which shut it down cleanly with exit code 0. The ready line
+ * goes to {@code out} and the log to {@code err}.
  */
 @Command(
         name = "start",
@@ -106,9 +106,9 @@ public final class StartCommand implements Callable<Integer> {
         NodeKeeper keeper = new NodeKeeper(console, () -> starter.start(request), clock);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> end(keeper), "shutdown"));
         try {
-            return keeper.run(beganMs); // As a rule the shutdown hook ends the process.
+            return keeper.run(beganMs); // Normally the shutdown hook exits the process.
         } catch (Error broken) {
-            // Threads of a half started node would keep the process, and its place in the cluster.
+            // The threads of a half-started broker would keep the process alive and in the cluster.
             log.error("Exiting after a fatal error: the installation is corrupt or the JVM is out of memory", broken);
             System.exit(ExitCode.FAILED);
             throw broken;
@@ -116,8 +116,9 @@ public final class StartCommand implements Callable<Integer> {
     }
 
     /**
-     * A line will do for Hazelcast, which loses threads that way when members leave while it looks at them and makes new ones,
-     * and for answers that Vert.x brings to a verticle after its worker went: a node that stops does not wait for those.
+     * Logs only one line for two harmless cases. Hazelcast loses and replaces threads when members leave while it
+     * inspects them. Vert.x delivers replies to verticles whose worker has stopped, because a stopping broker does not
+     * wait for them.
      */
     private static void onUncaught(Thread thread, Throwable thrown) {
         if (thread.getName().startsWith("hz.")) {
@@ -151,7 +152,8 @@ public final class StartCommand implements Callable<Integer> {
         try {
             exitCode = keeper.end();
         } finally {
-            // A signal would make the JVM exit with 128 + its number; a clean stop that was asked for is success.
+            // After a signal the JVM would exit with 128 + the signal number, but a requested clean shutdown is a
+            // success.
             exitCode.ifPresent(Runtime.getRuntime()::halt);
         }
     }

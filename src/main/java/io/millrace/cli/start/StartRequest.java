@@ -5,12 +5,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What the user asked of {@code start}. Immutable.
+ * The options of the {@code start} command. Immutable.
  *
- * @param configFile properties file to read; empty for none
- * @param settings keys given on the command line; they win over file and environment
- * @param listen address for clients of other machines, over TLS and with a login; empty for what {@code listeners} says
- * @param dev whether to apply the development profile (topics appear when first used)
+ * @param configFile the properties file to read; empty for none
+ * @param settings configs from the command line, which override the file and the environment
+ * @param listen the address for remote clients, with TLS and authentication; if empty, {@code listeners} applies
+ * @param dev whether to apply the development profile, which creates topics automatically
  */
 public record StartRequest(
         Optional<Path> configFile, Map<String, String> settings, Optional<String> listen, boolean dev) {

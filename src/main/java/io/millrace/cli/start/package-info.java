@@ -1,5 +1,5 @@
 /**
- * The commands {@code start} and {@code dev-cluster}: running a node until it is told to end. May use cli.client,
+ * The {@code start} and {@code dev-cluster} commands, which run brokers until they are stopped. May use cli.client,
  * cli.terminal, common and security.keys.
  */
 @NullMarked

@@ -8,7 +8,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Group of the commands about topics as tables. */
+/** Parent of the commands for topics materialized as tables. */
 @Command(
         name = "table",
         synopsisSubcommandLabel = "COMMAND",

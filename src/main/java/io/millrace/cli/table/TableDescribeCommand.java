@@ -14,7 +14,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** Shows what a table consists of, how far it is behind its topic, and what did not fit. */
+/** Shows a table's structure, its lag behind the topic, and the rejected records. */
 @Command(name = "describe", description = "Show a table's columns, its lag, and the reasons for rejected records.")
 final class TableDescribeCommand implements Callable<Integer> {
     private static final int REASONS = 5;
@@ -65,7 +65,7 @@ final class TableDescribeCommand implements Callable<Integer> {
         return ExitCode.OK;
     }
 
-    /** A table that does not go on may not know how far it is behind. */
+    /** The lag of a stalled table may be unknown. */
     private static String behind(JsonObject table) {
         long records = table.getLong("lag_records");
         boolean known = table.getBoolean("lag_known", table.getString("trouble").isEmpty());
@@ -78,7 +78,7 @@ final class TableDescribeCommand implements Callable<Integer> {
         if (table.getLong("rejected") == 0) {
             return;
         }
-        boolean isLatest = table.getString("mode").equals("latest"); // Newer records may have come for the same keys.
+        boolean isLatest = table.getString("mode").equals("latest"); // Newer records may exist for the same keys.
         console.say(
                 Wording.count(table.getLong("rejected"), "record") + " could not be translated. See the table rejected."
                         + name + ". Run 'millrace table " + (isLatest ? "drop " : "retry ") + name + "' "

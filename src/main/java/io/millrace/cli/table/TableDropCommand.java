@@ -16,7 +16,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Removes a table, after showing what goes and asking; the topic stays. */
+/** Drops a table, after showing the plan and asking for confirmation. The topic is kept. */
 @Command(name = "drop", description = "Drop a table and its rows. The topic is not affected. Prompts for confirmation.")
 final class TableDropCommand implements Callable<Integer> {
     private final Console console;

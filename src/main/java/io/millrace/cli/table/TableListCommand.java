@@ -12,7 +12,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** Lists topics that are tables. */
+/** Lists the topics that are materialized as tables. */
 @Command(name = "list", description = "List tables with their size and lag.")
 final class TableListCommand implements Callable<Integer> {
     private final Console console;

@@ -10,7 +10,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** Has rejected records translated again. */
+/** Retries the translation of rejected records. */
 @Command(
         name = "retry",
         description = "Translate rejected records again, for example after their schema has been registered.")

@@ -3,8 +3,8 @@ package io.millrace.cli.terminal;
 import java.util.List;
 
 /**
- * A command that could not do what was asked, for a reason its user can act on. The message is the whole sentence shown:
- * what happened, where, and what to do. Immutable.
+ * Thrown when a command fails for a reason that the user can act on. The message is displayed as is, and says what
+ * happened, where, and what to do. Immutable.
  */
 public final class CommandFailure extends RuntimeException {
     private static final long serialVersionUID = 1L;
@@ -18,36 +18,36 @@ public final class CommandFailure extends RuntimeException {
         this.lines = lines;
     }
 
-    /** The command was understood and did not succeed: exit code 1. */
+    /** Creates a failure for a valid command that did not succeed (exit code 1). */
     public static CommandFailure failed(String sentence) {
         return new CommandFailure(ExitCode.FAILED, sentence);
     }
 
-    /** As {@link #failed(String)}, keeping what {@code --debug} shows. */
+    /** Like {@link #failed(String)}, with a cause for {@code --debug} to show. */
     public static CommandFailure failed(String sentence, Throwable cause) {
         CommandFailure failure = failed(sentence);
         failure.initCause(cause);
         return failure;
     }
 
-    /** The command cannot be run as it was written: exit code 2. */
+    /** Creates a usage error (exit code 2). */
     public static CommandFailure usage(String sentence) {
         return new CommandFailure(ExitCode.USAGE, sentence);
     }
 
-    /** The same with a sentence for each mistake. */
+    /** Creates a usage error with one message per mistake. */
     public static CommandFailure usage(List<String> sentences) {
         return new CommandFailure(ExitCode.USAGE, sentences.toArray(String[]::new));
     }
 
-    /** As {@link #usage(String)}, keeping what {@code --debug} shows. */
+    /** Like {@link #usage(String)}, with a cause for {@code --debug} to show. */
     public static CommandFailure usage(String sentence, Throwable cause) {
         CommandFailure failure = usage(sentence);
         failure.initCause(cause);
         return failure;
     }
 
-    /** What to print, each on a line of its own. */
+    /** Returns the lines to print. */
     public List<String> lines() {
         return List.of(lines);
     }

@@ -6,16 +6,16 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 
-/** Asks before something that cannot be undone: shows the plan first, then takes only a clear yes. */
+/** Confirms an irreversible operation: shows the plan, then accepts only an explicit yes. */
 public final class Confirmation {
     private static final int MAX_ANSWER_BYTES = 64;
 
     private Confirmation() {}
 
     /**
-     * Returns when the user agreed, by {@code --yes} or by an answer.
+     * Returns if the user confirms, with {@code --yes} or at the prompt.
      *
-     * @throws CommandFailure when there was another answer or none; nothing may be changed then
+     * @throws CommandFailure on any other answer or none; the caller must then change nothing
      */
     public static void require(Console console, List<String> plan, boolean agreedInAdvance) throws IOException {
         plan.forEach(console::note);

@@ -16,9 +16,9 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * Where a command reads and writes: results go to one stream, everything about the run itself to the other, so that a pipe carries results
- * only. Each text is printed as one line that cannot steer a terminal, whoever wrote what is in it. Immutable; the streams belong to whoever
- * made them.
+ * The standard streams of a command. Results go to one stream and diagnostics to the other, so a pipe carries only
+ * results. All text is escaped to a single line without terminal control codes. Immutable; the streams are owned by the
+ * caller.
  */
 public final class Console {
     private static final int BUFFER_BYTES = 64 << 10;
@@ -28,7 +28,7 @@ public final class Console {
     private final PrintStream err;
     private final PrintStream records;
 
-    /** @param read whether a person reads the results from a terminal */
+    /** @param read whether the results go to a terminal */
     public Console(InputStream in, PrintStream out, PrintStream err, boolean read) {
         this.in = in;
         this.out = out;
@@ -36,7 +36,10 @@ public final class Console {
         this.records = read ? new PrintStream(new TerminalBytes(out), false, StandardCharsets.UTF_8) : out;
     }
 
-    /** The standard streams of this process in UTF-8; results are buffered, so commands flush what a person waits for. */
+    /**
+     * Returns the standard streams of this process, in UTF-8. Results are buffered, so commands must flush interactive
+     * output.
+     */
     public static Console system() {
         var out = new BufferedOutputStream(new FileOutputStream(FileDescriptor.out), BUFFER_BYTES);
         return new Console(
@@ -46,7 +49,7 @@ public final class Console {
                 isRead());
     }
 
-    /** Java tells of a terminal only where the input comes from one, too. */
+    /** Java detects a terminal only if standard input is one too. */
     private static boolean isRead() {
         try {
             String target = Files.readSymbolicLink(Path.of("/proc/self/fd/1")).toString();
@@ -56,14 +59,14 @@ public final class Console {
         }
     }
 
-    /** Whether a person reads what this process prints; false for a file, a pipe or a service. */
-    @SuppressWarnings("SystemConsoleNull") // That of java.base is null without a terminal on every JDK.
+    /** Returns whether this process is attached to a terminal; false for a file, a pipe or a service. */
+    @SuppressWarnings("SystemConsoleNull") // The java.base console is null without a terminal on every JDK.
     public static boolean isTerminal() {
         System.setProperty("jdk.console", "java.base");
         return System.console() != null;
     }
 
-    /** A password that a person types without seeing it; empty without a terminal, or when nothing is typed. */
+    /** Prompts for a password without echo. Returns empty without a terminal or if nothing is entered. */
     public static Optional<String> askPassword(String question) {
         return Optional.ofNullable(isTerminal() ? System.console() : null)
                 .map(terminal -> terminal.readPassword("%s", question))
@@ -80,29 +83,29 @@ public final class Console {
         out.println(OneLine.of(line));
     }
 
-    /** Prints one result line and shows it at once. */
+    /** Prints one result line and flushes. */
     public void say(String line) {
         line(line);
         out.flush();
     }
 
-    /** Prints one line about the run. */
+    /** Prints one diagnostic line. */
     public void note(String line) {
         err.println(OneLine.of(line));
     }
 
-    /** Takes the last lines about the run back from a terminal, to print others in their place. */
+    /** Erases the last diagnostic lines from a terminal so that they can be redrawn. */
     public void takeBack(int lines) {
         err.print("\u001b[" + lines + "A\u001b[J");
     }
 
-    /** Prints a question, behind which the answer is typed. */
+    /** Prints a prompt without a newline. */
     void ask(String question) {
         err.print(OneLine.of(question));
         err.flush();
     }
 
-    /** Prints where an exception comes from. */
+    /** Prints a stack trace. */
     public void trace(Throwable thrown) {
         StringWriter trace = new StringWriter();
         thrown.printStackTrace(new PrintWriter(trace));
@@ -113,18 +116,19 @@ public final class Console {
     }
 
     /**
-     * For records and files, whose bytes a pipe or a file gets as they are; on a terminal they may have several lines, and steer nothing.
+     * Returns the stream for records and file contents. A pipe or file gets the raw bytes. On a terminal, control codes
+     * are escaped but line breaks are kept.
      */
     public PrintStream records() {
         return records;
     }
 
-    /** For the help of commands, which has colours. */
+    /** Returns the writer for command help, which may be colored. */
     public PrintWriter help() {
         return new PrintWriter(out, true, StandardCharsets.UTF_8);
     }
 
-    /** For what is said of a command line that is not understood. */
+    /** Returns the writer for usage errors. */
     public PrintWriter mistakes() {
         return new PrintWriter(err, true, StandardCharsets.UTF_8);
     }

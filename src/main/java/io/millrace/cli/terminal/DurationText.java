@@ -5,7 +5,7 @@ import java.time.format.DateTimeParseException;
 import java.util.Locale;
 import picocli.CommandLine.TypeConversionException;
 
-/** How a person writes a duration. */
+/** Parses durations from the command line. */
 public final class DurationText {
     private DurationText() {}
 

@@ -4,11 +4,13 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import picocli.CommandLine.TypeConversionException;
 
-/** How a person writes the name of a file. */
+/** Parses file paths from the command line. */
 public final class PathText {
     private PathText() {}
 
-    /** Java can name no file with characters that the locale does not have; without a locale those are all but ASCII. */
+    /**
+     * Java cannot represent a path with characters outside the locale's charset, which is ASCII if no locale is set.
+     */
     public static Path parse(String text) {
         try {
             return Path.of(text);

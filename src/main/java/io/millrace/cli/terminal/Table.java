@@ -4,7 +4,7 @@ import io.millrace.common.text.OneLine;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Rows of text in aligned columns. Confined to its user. */
+/** Formats rows of text in aligned columns. Not thread-safe. */
 public final class Table {
     private static final String GAP = "  ";
 

@@ -7,8 +7,9 @@ import java.io.IOException;
 import java.io.OutputStream;
 
 /**
- * Bytes of others on their way to a terminal: control characters but line ends and tabs are shown as {@code \u001b}. In UTF-8, those from
- * 0x80 to 0x9f are two bytes, of which the first one waits for the second. Confined to its user.
+ * Escapes untrusted bytes for a terminal: control characters other than line breaks and tabs are shown like {@code
+ * \u001b}. In UTF-8, the C1 controls (0x80 to 0x9f) take two bytes, so the first is held until the second arrives. Not
+ * thread-safe.
  */
 final class TerminalBytes extends FilterOutputStream {
     private static final int FIRST_OF_TWO = 0xc2;

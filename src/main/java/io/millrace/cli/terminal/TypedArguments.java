@@ -7,8 +7,8 @@ import java.nio.file.Path;
 import java.util.Arrays;
 
 /**
- * The command line as it was typed. Without a locale, as in containers and cron jobs, Java reads it as ASCII and puts a replacement
- * character in place of each byte beyond; Linux still has the bytes. Stateless.
+ * Recovers the original command-line arguments. Without a locale, as in containers and cron jobs, Java decodes them as
+ * ASCII and replaces every other byte, but Linux still has the raw bytes. Stateless.
  */
 public final class TypedArguments {
     private static final Path OF_THIS_PROCESS = Path.of("/proc/self/cmdline");
@@ -16,7 +16,7 @@ public final class TypedArguments {
 
     private TypedArguments() {}
 
-    /** The same arguments, with every character where the system knows them. */
+    /** Returns the arguments with lost characters restored, if the OS provides them. */
     public static String[] of(String... arguments) {
         if (Arrays.stream(arguments).noneMatch(argument -> argument.contains(REPLACEMENT))) {
             return arguments;
@@ -28,7 +28,7 @@ public final class TypedArguments {
         }
     }
 
-    /** The words of a process end with the arguments of its program; each has a zero behind it. */
+    /** The process command line is a sequence of NUL-terminated words that ends with the program's arguments. */
     static String[] of(byte[] commandLine, String... arguments) {
         String[] words = new String(commandLine, StandardCharsets.UTF_8).split("\0", -1);
         int end = words.length - 1;

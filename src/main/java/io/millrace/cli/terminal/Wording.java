@@ -3,7 +3,7 @@ package io.millrace.cli.terminal;
 import java.util.List;
 import java.util.Locale;
 
-/** Numbers as a person reads them. */
+/** Formats numbers and lists for display. */
 public final class Wording {
     private static final String[] BYTE_UNITS = {"B", "KB", "MB", "GB", "TB"};
 
@@ -16,7 +16,7 @@ public final class Wording {
         return String.format(Locale.ROOT, "%,d %s%s", count, noun, count == 1 ? "" : "s");
     }
 
-    /** The names with commas; of a long list the first, and how many there are besides. */
+    /** Joins names with commas. A long list is truncated and followed by the number of omitted names. */
     public static String names(List<String> names) {
         String more = names.size() > MAX_LISTED ? " and " + (names.size() - MAX_LISTED) + " more" : "";
         return String.join(", ", names.subList(0, Math.min(names.size(), MAX_LISTED))) + more;

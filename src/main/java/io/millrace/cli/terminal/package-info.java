@@ -1,7 +1,4 @@
-/**
- * What a person or a script sees of a command: text, tables, questions, exit codes, sentences for what went wrong. May
- * use common.
- */
+/** Command input and output: text, tables, prompts, exit codes and error messages. May use common. */
 @NullMarked
 package io.millrace.cli.terminal;
 

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Judges whether new settings of a topic make records go that would stay otherwise. Pure. */
+/** Determines whether a topic config change deletes records that would otherwise be retained. Pure. */
 final class RetentionChange {
     private static final Set<String> LIMITS = Set.of("retention.ms", "retention.bytes");
     private static final String POLICY = "cleanup.policy";
@@ -16,10 +16,10 @@ final class RetentionChange {
     private RetentionChange() {}
 
     /**
-     * One sentence for each change that can remove records.
+     * Returns one warning for each change that can delete records.
      *
-     * @param now effective values before
-     * @param next values the change sets, for the changed keys only
+     * @param now the current effective values
+     * @param next the new values, for the changed keys only
      */
     static List<String> losses(Map<String, String> now, Map<String, String> next) {
         List<String> losses = new ArrayList<>();
@@ -62,7 +62,7 @@ final class RetentionChange {
         Optional<Long> old = number(before);
         Optional<Long> wanted = number(after);
         if (old.isEmpty() || wanted.isEmpty() || wanted.get() <= NO_LIMIT) {
-            return false; // Not numbers: the broker will say so. No limit: nothing is removed.
+            return false; // The broker rejects non-numeric values, and unlimited retention deletes nothing.
         }
         return old.get() <= NO_LIMIT || wanted.get() < old.get();
     }

@@ -28,7 +28,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Changes a topic: more partitions, other settings. Asks first when records would go. */
+/** Adds partitions to a topic or changes its configs. Asks for confirmation if records would be deleted. */
 @Command(name = "alter", description = "Add partitions to a topic or change its configs.")
 final class TopicAlterCommand implements Callable<Integer> {
     private final Console console;
@@ -117,7 +117,7 @@ final class TopicAlterCommand implements Callable<Integer> {
         return RetentionChange.losses(now, next);
     }
 
-    /** What holds once the topic's own override is gone. */
+    /** Returns the value that applies once the topic's override is removed. */
     private static Optional<String> valueUnder(ConfigEntry entry) {
         return entry.synonyms().stream()
                 .filter(synonym -> synonym.source() != ConfigSource.DYNAMIC_TOPIC_CONFIG)

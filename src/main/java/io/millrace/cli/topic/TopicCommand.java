@@ -7,7 +7,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Group of the commands about topics. */
+/** Parent of the topic commands. */
 @Command(
         name = "topic",
         synopsisSubcommandLabel = "COMMAND",

@@ -20,7 +20,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Deletes topics with all their records, after showing what goes and asking. */
+/** Deletes topics and all their records, after showing the plan and asking for confirmation. */
 @Command(name = "delete", description = "Delete topics and all their records. Prompts for confirmation.")
 final class TopicDeleteCommand implements Callable<Integer> {
     private final Console console;
@@ -63,7 +63,7 @@ final class TopicDeleteCommand implements Callable<Integer> {
         return ExitCode.OK;
     }
 
-    /** Who may delete a topic need not be allowed to see its settings. */
+    /** A user who may delete a topic may not be authorized to describe its configs. */
     private static boolean isKnownAsTiered(Topics topics, String name) throws InterruptedException, ExecutionException {
         try {
             return Topics.isTiered(topics.config(name));

@@ -23,7 +23,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Shows topics: settings, and leader, replicas and offsets of each partition. */
+/** Shows the configs of topics, and the leader, replicas and offsets of each partition. */
 @Command(name = "describe", description = "Show the configs, partitions and offsets of topics.")
 final class TopicDescribeCommand implements Callable<Integer> {
     private final Console console;
@@ -94,7 +94,7 @@ final class TopicDescribeCommand implements Callable<Integer> {
         return table;
     }
 
-    /** What is where: both places have some offsets. */
+    /** Shows the remote and local offset ranges, which may overlap. */
     private static Table stored(Topics topics, TopicDescription topic) throws InterruptedException, ExecutionException {
         Map<TopicPartition, Long> onDisk = topics.offsets(List.of(topic), OffsetSpec.earliestLocal());
         Map<TopicPartition, Long> inStore = topics.offsets(List.of(topic), OffsetSpec.latestTiered());

@@ -15,7 +15,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Lists topics, one name a line. */
+/** Lists topics, one name per line. */
 @Command(name = "list", description = "List topics.")
 final class TopicListCommand implements Callable<Integer> {
     private final Console console;

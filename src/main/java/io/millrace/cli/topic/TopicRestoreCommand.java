@@ -18,7 +18,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Brings a deleted topic back whose records are still in the object store; without a name it lists them. */
+/** Restores a deleted topic whose records are still in remote storage. Without a name, lists the restorable topics. */
 @Command(
         name = "restore",
         description = "Restore a deleted topic from tiered storage. Without a topic name, list the topics that can"

@@ -16,7 +16,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** Shows what of a topic is in the object store and what on disks. */
+/** Shows how much of a topic is in remote storage and how much is on local disks. */
 @Command(
         name = "storage",
         aliases = "store",

@@ -9,11 +9,11 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.TransactionDescription;
 import org.apache.kafka.common.errors.TransactionalIdNotFoundException;
 
-/** What coordinators know of transactional ids. Stateless. */
+/** Looks up transactional IDs at their coordinators. Stateless. */
 final class KnownTransactions {
     private KnownTransactions() {}
 
-    /** The descriptions in the order of the ids; fails with a sentence when nobody has used one of them. */
+    /** Returns the descriptions in the order of the IDs. Fails the command if an ID is unknown. */
     static Map<String, TransactionDescription> describe(Admin admin, List<String> ids)
             throws InterruptedException, ExecutionException {
         var asked = admin.describeTransactions(ids);

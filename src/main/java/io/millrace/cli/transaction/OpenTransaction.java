@@ -6,7 +6,10 @@ import org.apache.kafka.common.TopicPartition;
 
 /** A transaction that is open on one partition. Immutable. */
 record OpenTransaction(TopicPartition partition, ProducerState producer) {
-    /** How to end it there; a coordinator that has written no marker yet has epoch 0 at least. */
+    /**
+     * Returns the spec that aborts it on this partition. The coordinator epoch is at least 0, even if no marker has
+     * been written yet.
+     */
     AbortTransactionSpec abort() {
         return new AbortTransactionSpec(
                 partition,

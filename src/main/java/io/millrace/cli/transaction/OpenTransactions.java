@@ -16,7 +16,7 @@ import org.apache.kafka.clients.admin.TransactionListing;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
-/** What partitions and coordinators say of open transactions. Confined to its command. */
+/** Queries partitions and coordinators for open transactions. Confined to its command. */
 final class OpenTransactions {
     private final Admin admin;
 
@@ -40,7 +40,7 @@ final class OpenTransactions {
         return partitions;
     }
 
-    /** All that are open on these partitions. */
+    /** Returns all open transactions on these partitions. */
     List<OpenTransaction> on(Collection<TopicPartition> partitions) throws InterruptedException, ExecutionException {
         List<OpenTransaction> open = new ArrayList<>();
         admin.describeProducers(partitions)
@@ -53,7 +53,7 @@ final class OpenTransactions {
         return open;
     }
 
-    /** Those that no coordinator knows of, so that nobody will ever end them. */
+    /** Returns the transactions that no coordinator knows about and that will therefore never complete. */
     List<OpenTransaction> hanging(Collection<OpenTransaction> open) throws InterruptedException, ExecutionException {
         if (open.isEmpty()) {
             return List.of();

@@ -19,7 +19,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Aborts transactions: by their id, which fences the producer, or one that hangs on a partition. */
+/**
+ * Aborts transactions by transactional ID, which fences the producer, or aborts a hanging transaction on a partition.
+ */
 @Command(
         name = "abort",
         description = {

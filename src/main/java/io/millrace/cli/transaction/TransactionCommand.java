@@ -8,7 +8,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** The commands about transactions. */
+/** Parent of the transaction commands. */
 @Command(
         name = "transaction",
         synopsisSubcommandLabel = "COMMAND",

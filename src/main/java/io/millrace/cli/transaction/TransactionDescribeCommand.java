@@ -23,7 +23,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Shows how transactional ids stand. */
+/** Shows the state of transactional IDs. */
 @Command(
         name = "describe",
         description = {

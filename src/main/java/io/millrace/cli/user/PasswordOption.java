@@ -9,7 +9,7 @@ import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import picocli.CommandLine.Option;
 
-/** Where a new password comes from: made here, unless somebody brings one. Confined to its command. */
+/** The source of a new password: generated unless the user supplies one. Confined to its command. */
 final class PasswordOption {
     @Option(
             names = "--password-stdin",
@@ -17,7 +17,7 @@ final class PasswordOption {
                     "Read the password from standard input. By default, a password is generated and printed once.")
     private boolean given;
 
-    /** The password: the first line of standard input, or a new one. */
+    /** Returns the first line of standard input or a generated password. */
     String password(Console console) throws IOException {
         if (!given) {
             return NewPassword.make().reveal();
@@ -30,7 +30,7 @@ final class PasswordOption {
         return line;
     }
 
-    /** Shows a password that was made here, on its own line for programs; it cannot be asked for again. */
+    /** Prints a generated password on its own line, for scripts. It cannot be retrieved later. */
     void show(Console console, String user, String password) {
         if (!given) {
             console.note("Password for " + user + " (it will not be shown again):");

@@ -20,7 +20,7 @@ import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.errors.SecurityDisabledException;
 import org.apache.kafka.common.resource.ResourcePatternFilter;
 
-/** Users of a cluster, by Kafka's own requests. Owned by its command. */
+/** Manages the users of a cluster through Kafka's SCRAM credential requests. Owned by its command. */
 record UserAccounts(Admin admin) implements AutoCloseable {
     private static final int ROUNDS = 8_192;
 
@@ -33,7 +33,7 @@ record UserAccounts(Admin admin) implements AutoCloseable {
         return new TreeMap<>(admin.describeUserScramCredentials().all().get());
     }
 
-    /** The user of a name; fails when there is none, with the name that was meant. */
+    /** Returns the named user. Fails with a suggestion if the user does not exist. */
     UserScramCredentialsDescription find(String name) throws InterruptedException, ExecutionException {
         TreeMap<String, UserScramCredentialsDescription> known = all();
         UserScramCredentialsDescription user = known.get(name);
@@ -44,7 +44,10 @@ record UserAccounts(Admin admin) implements AutoCloseable {
         return user;
     }
 
-    /** Sets the password for both kinds of SCRAM: clients choose. One after the other, as a request may name a user once. */
+    /**
+     * Sets the password for both SCRAM mechanisms, since clients choose. This takes two requests, because a request may
+     * name a user only once.
+     */
     void setPassword(String user, String password) throws InterruptedException, ExecutionException {
         for (ScramMechanism mechanism : List.of(ScramMechanism.SCRAM_SHA_512, ScramMechanism.SCRAM_SHA_256)) {
             alter(new UserScramCredentialUpsertion(user, new ScramCredentialInfo(mechanism, ROUNDS), password));
@@ -57,7 +60,7 @@ record UserAccounts(Admin admin) implements AutoCloseable {
         }
     }
 
-    /** How many access rules and roles are for a user; none where access is not controlled. */
+    /** Returns the number of ACLs and role memberships of a user, or 0 if authorization is disabled. */
     int rulesFor(String user) throws InterruptedException, ExecutionException {
         AccessControlEntryFilter theirs =
                 new AccessControlEntryFilter("User:" + user, null, AclOperation.ANY, AclPermissionType.ANY);

@@ -7,7 +7,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Group of the commands about users. */
+/** Parent of the user commands. */
 @Command(
         name = "user",
         synopsisSubcommandLabel = "COMMAND",

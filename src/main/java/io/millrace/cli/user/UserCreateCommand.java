@@ -12,7 +12,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** Creates a user who logs in with SCRAM, PLAIN or over HTTP. */
+/** Creates a user that can authenticate with SCRAM, PLAIN or over HTTP. */
 @Command(name = "create", description = "Create a user and print its generated password.")
 final class UserCreateCommand implements Callable<Integer> {
     private final Console console;

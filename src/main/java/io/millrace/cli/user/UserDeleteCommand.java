@@ -10,7 +10,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** Deletes a user, whose connections end with it. */
+/** Deletes a user, which also closes the user's connections. */
 @Command(name = "delete", description = "Delete a user.")
 final class UserDeleteCommand implements Callable<Integer> {
     private final Console console;

@@ -8,7 +8,7 @@ import java.util.concurrent.ExecutionException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** Lists users, one name a line. */
+/** Lists users, one name per line. */
 @Command(name = "list", description = "List users.")
 final class UserListCommand implements Callable<Integer> {
     private final Console console;

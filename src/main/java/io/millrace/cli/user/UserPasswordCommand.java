@@ -10,7 +10,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** Gives a user another password; who is connected with the old one has to log in again. */
+/** Changes a user's password. Clients connected with the old one must authenticate again. */
 @Command(
         name = "password",
         description = "Change a user's password. By default, a new password is generated and printed.")
