@@ -11,7 +11,7 @@ import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 
-/** Converts the Kafka client's ACL bindings to the form that the authorizer evaluates. Stateless. */
+/** Converts between the Kafka client's ACL bindings and the form that the authorizer evaluates. Stateless. */
 public final class AclRules {
     private AclRules() {}
 

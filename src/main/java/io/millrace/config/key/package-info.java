@@ -1,5 +1,5 @@
 /**
- * The definitions of all config keys, one class per topic area, and the tables that list them. Pure. May use common.
+ * The definitions of all config keys, one class per subject, and the tables that list them. Pure. May use common.
  */
 @NullMarked
 package io.millrace.config.key;
