@@ -1,5 +1,5 @@
 /**
- * The {@code cluster}, {@code node} and {@code partition} commands. May use cli.client, cli.terminal, cluster.controller, cluster.journal,
+ * The {@code cluster}, {@code broker} and {@code partition} commands. May use cli.client, cli.terminal, cluster.controller, cluster.journal,
  * cluster.quorum, common and security.keys.
  */
 @NullMarked
