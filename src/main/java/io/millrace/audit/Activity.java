@@ -1,6 +1,6 @@
 package io.millrace.audit;
 
-/** What is done, with the numbers that OCSF 1.2 has for it. */
+/** The activity of an event, with its OCSF 1.2 IDs. */
 public enum Activity {
     USER_CREATED(EventClass.ACCOUNT_CHANGE, 1, "Create"),
     PASSWORD_CHANGED(EventClass.ACCOUNT_CHANGE, 3, "Password Change"),
@@ -21,7 +21,7 @@ public enum Activity {
     private final int id;
     private final String title;
 
-    /** Kinds of events that have fields in common. */
+    /** An OCSF event class: a group of events with common fields. */
     enum EventClass {
         ACCOUNT_CHANGE(3001, "Account Change"),
         AUTHENTICATION(3002, "Authentication"),
@@ -45,7 +45,7 @@ public enum Activity {
             return title;
         }
 
-        /** The number of the category is the first digit. */
+        /** Returns the category ID, which is the first digit of the class ID. */
         int category() {
             return uid / 1000;
         }

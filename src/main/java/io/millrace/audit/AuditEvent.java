@@ -1,11 +1,11 @@
 package io.millrace.audit;
 
 /**
- * One line of the trail. Immutable.
+ * One entry of the audit log. Immutable.
  *
- * @param uid the same when an event is written twice
- * @param requestId of the first request that it stands for; empty where there is none
- * @param basis the rule that decided, in words; empty when no access is controlled
+ * @param uid stays the same if the event is written twice
+ * @param requestId the ID of the first request that the event covers; empty if there is none
+ * @param basis a description of the deciding ACL; empty if authorization is disabled
  */
 record AuditEvent(String uid, AuditedCaller who, Deed deed, String requestId, String basis, Span span) {
     AuditEvent {
@@ -13,9 +13,9 @@ record AuditEvent(String uid, AuditedCaller who, Deed deed, String requestId, St
     }
 
     /**
-     * When it was, and how often. Immutable.
+     * The number of occurrences and their time range. Immutable.
      *
-     * @param endMs wall-clock time of the last one
+     * @param endMs the wall-clock time of the last occurrence
      */
     record Span(long count, long startMs, long endMs) {
         static Span once(long timeMs) {

@@ -2,30 +2,30 @@ package io.millrace.audit;
 
 import java.util.Locale;
 
-/** What an event is about, as {@code audit.events} chooses. */
+/** An event category, as selected by {@code audit.events}. */
 public enum AuditKind {
-    /** Topics, their configs and records, and positions of groups are changed. */
+    /** Changes to topics, their configs and records, and committed offsets. */
     MANAGEMENT,
-    /** Users, access rules, quotas and the cluster itself are changed; nodes start and stop. */
+    /** Changes to users, ACLs, quotas and the cluster itself; broker startup and shutdown. */
     ADMIN,
-    /** Somebody logs in or out. */
+    /** Authentication and logout. */
     AUTHENTICATE,
     PRODUCE,
     CONSUME,
-    /** Somebody looks at what there is, but for records. */
+    /** Reads of anything other than records. */
     DESCRIBE;
 
-    /** Whether it changes more than records. */
+    /** Returns whether this category changes anything other than records. */
     public boolean isChange() {
         return this == MANAGEMENT || this == ADMIN;
     }
 
-    /** Whether there are so many that some may be left out when there is no room. */
+    /** Returns whether this category is high-volume, so that its events may be dropped when capacity runs out. */
     boolean isPlentiful() {
         return this == PRODUCE || this == CONSUME || this == DESCRIBE;
     }
 
-    /** As the settings have it. */
+    /** Returns the name used in the config. */
     String word() {
         return name().toLowerCase(Locale.ROOT);
     }

@@ -24,11 +24,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Where everything that may be worth an event is noted, and what decides whether it gets one. Thread-safe because all its parts are; a
- * deed that was noted within the last minute costs a look into a map.
+ * The entry point of the audit log: receives all auditable actions and decides which become events. Thread-safe because
+ * its components are. An action already recorded within the last minute costs one map lookup.
  */
 public final class AuditTrail implements FigureSource {
-    /** Of a node that keeps none. */
+    /** The instance for a broker with auditing disabled. */
     public static final AuditTrail OFF = new AuditTrail(BrokerConfig.defaults().audit(), 0, "", SystemClock.INSTANCE);
 
     private static final Logger log = LoggerFactory.getLogger(AuditTrail.class);
@@ -51,15 +51,15 @@ public final class AuditTrail implements FigureSource {
 
     private volatile AccessControl access = AccessControl.OFF;
     private long lostBefore;
-    /** Monotonic times, which may be of any size. */
+    /** Monotonic times, which can have any value. */
     private long tellOfLossAtMs = Long.MIN_VALUE;
 
     private long tellOfRefusalsAtMs = Long.MIN_VALUE;
 
     /**
-     * Begins a trail.
+     * Creates an audit log.
      *
-     * @param version of this program
+     * @param version the Millrace version
      */
     public AuditTrail(AuditConfig config, int nodeId, String version, Clock clock) {
         this.config = config;
@@ -77,32 +77,32 @@ public final class AuditTrail implements FigureSource {
         return new Outbox(place, new OcsfJson(nodeId, version)::write);
     }
 
-    /** Whether there is a trail at all. */
+    /** Returns whether auditing is enabled. */
     public boolean isOn() {
         return !outboxes.isEmpty();
     }
 
-    /** Events for the internal topic; empty when there are none. */
+    /** Returns the event queue for the internal topic, or empty if that sink is disabled. */
     public Optional<Outbox> toTopic() {
         return toTopic;
     }
 
-    /** Events for the file; empty when there are none. */
+    /** Returns the event queue for the file, or empty if that sink is disabled. */
     public Optional<Outbox> toFile() {
         return toFile;
     }
 
-    /** These rules decide from now on, and are named in events. */
+    /** Sets the authorizer whose ACLs are cited in events. */
     public void ruledBy(AccessControl control) {
         access = control;
     }
 
-    /** Whether deeds of this kind are kept that are not refused. */
+    /** Returns whether allowed actions of this category are logged. */
     public boolean keeps(AuditKind kind) {
         return isOn() && chosen.contains(kind);
     }
 
-    /** Why changes have to wait until their events can be kept, as sentences; empty when they need not. */
+    /** Returns an error message if changes must wait until their events can be stored, otherwise empty. */
     public Optional<String> obstacle() {
         if (!config.required()) {
             return Optional.empty();
@@ -114,7 +114,7 @@ public final class AuditTrail implements FigureSource {
                         complaint + " Changes are rejected until it is writable again (audit.required=true).");
     }
 
-    /** Notes what somebody did; {@code requestId} may be empty. */
+    /** Records an action. {@code requestId} may be empty. */
     public void note(AuditedCaller who, Deed deed, String requestId) {
         boolean refused = deed.ending().isRefusal();
         if (!isOn()
@@ -140,18 +140,18 @@ public final class AuditTrail implements FigureSource {
     }
 
     /**
-     * Notes the end of a login.
+     * Records the outcome of an authentication attempt.
      *
-     * @param who with the name that was given
-     * @param mechanism by which it was tried
-     * @param complaint why it was refused, without anything that was sent; empty when it was not
+     * @param who the caller, with the name that it claimed
+     * @param mechanism the authentication mechanism
+     * @param complaint the failure reason, without any client input; empty on success
      */
     public void noteLogin(AuditedCaller who, String mechanism, String complaint) {
         Ending ending = complaint.isEmpty() ? Ending.DONE : Ending.refused("AUTHENTICATION_FAILED");
         note(who, new Deed(ofLogin(Activity.LOGGED_ON, mechanism), "", complaint, ending), "");
     }
 
-    /** Notes that somebody logs out. */
+    /** Records a logout. */
     public void noteLogout(AuditedCaller who) {
         note(who, new Deed(ofLogin(Activity.LOGGED_OFF, "SESSION"), "", Ending.DONE), "");
     }
@@ -184,7 +184,7 @@ public final class AuditTrail implements FigureSource {
         };
     }
 
-    /** Makes events of what repeated; to be called every second, by one at a time. */
+    /** Emits the aggregated events that are due. Must be called every second, never concurrently. */
     public void tick() {
         long nowMs = clock.monotonicMs();
         folding.due(nowMs).forEach(this::keep);
@@ -195,7 +195,7 @@ public final class AuditTrail implements FigureSource {
         tellOfLoss();
     }
 
-    /** Makes events of all that was counted: the node stops. */
+    /** Emits all pending aggregates at broker shutdown. */
     public void end() {
         folding.due(Long.MAX_VALUE).forEach(this::keep);
         refusals.due(Long.MAX_VALUE).forEach(this::keep);

@@ -5,16 +5,16 @@ import io.millrace.security.access.ResourceKind;
 import io.millrace.security.access.ResourcePattern;
 
 /**
- * A way to do something, as the trail sees it. Immutable.
+ * An API as described in the audit log. Immutable.
  *
- * @param name of a Kafka API, or method and route over HTTP
- * @param right what rules have to allow for it
- * @param on what the right is about
- * @param target what is named, such as {@code topic} or {@code user}
+ * @param name a Kafka API name, or an HTTP method and route
+ * @param right the ACL operation that the API requires
+ * @param on the resource type on which the operation is required
+ * @param target the type of object that a request names, such as {@code topic} or {@code user}
  */
 public record AuditedApi(
         AuditKind kind, Activity activity, String name, Operation right, ResourceKind on, String target) {
-    /** One whose right is about the very thing that is named. */
+    /** Describes an API that requires the permission on the named object itself. */
     public AuditedApi(AuditKind kind, Activity activity, String name, Operation right, ResourceKind on) {
         this(kind, activity, name, right, on, word(on));
     }
@@ -30,7 +30,7 @@ public record AuditedApi(
         };
     }
 
-    /** The resource that rules are asked about. */
+    /** Returns the resource name that is checked against the ACLs. */
     String resource(String named) {
         return on == ResourceKind.CLUSTER ? ResourcePattern.CLUSTER_NAME : named;
     }

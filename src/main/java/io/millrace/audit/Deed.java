@@ -1,11 +1,11 @@
 package io.millrace.audit;
 
 /**
- * Something that somebody did, or wanted to do. Immutable. Deeds that are equal are folded.
+ * An action that a caller performed or attempted. Immutable. Equal actions are aggregated.
  *
- * @param name of the target; cut where it is too long to be one
- * @param detail what was changed, in words; never a secret, nor anything of a record
- * @param before the same as it was; empty where that is not known
+ * @param name the target's name; truncated if it is too long to be valid
+ * @param detail a description of the change; never contains secrets or record data
+ * @param before a description of the previous state; empty if unknown
  */
 public record Deed(AuditedApi api, String name, String detail, String before, Ending ending) {
     private static final int MAX_NAME = 256;

@@ -1,19 +1,20 @@
 package io.millrace.audit;
 
 /**
- * How something ended. Immutable.
+ * The outcome of an action. Immutable.
  *
- * @param code of the error as clients hear it; never its sentence, which may quote what must not be kept
+ * @param code the error code that the client receives; never the error message, which may quote data that must not be
+ *     stored
  */
 public record Ending(Result result, String code) {
     public static final Ending DONE = new Ending(Result.DONE, "");
 
-    /** What came of it. */
+    /** The kind of outcome. */
     public enum Result {
         DONE,
-        /** It was allowed, and did not work. */
+        /** The action was authorized but failed. */
         FAILED,
-        /** The caller may not do it, or is not who it says. */
+        /** Authentication or authorization failed. */
         REFUSED
     }
 

@@ -13,31 +13,31 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Events as lines of a file that only its owner may read. A full one becomes {@code FILE.1}, the one before {@code FILE.2}, and so on up to
- * a number that is kept.
+ * Writes events, one per line, to a file that only its owner can read. A full file is rotated to {@code FILE.1}, the
+ * previous one to {@code FILE.2}, and so on up to the retention count.
  *
- * <p>Confined to one thread at a time. Invariant: the file ends with a whole line, whatever a full disk or a sudden end left there.
+ * <p>Used by one thread at a time. Invariant: the file ends with a complete line, even after a full disk or a crash.
  */
 public final class EventFile {
     private static final Logger log = LoggerFactory.getLogger(EventFile.class);
 
-    /** No line is longer than this by far. */
+    /** Far longer than any line. */
     private static final int LONGEST_END = 1 << 16;
 
     private final Path path;
     private final long maxBytes;
     private final int maxFiles;
     private @Nullable RandomAccessFile file;
-    /** Which file was opened: somebody may have moved it away since. */
+    /** Identifies the open file, which may have been moved since it was opened. */
     private @Nullable Object key;
 
     private long sizeBytes;
 
     /**
-     * Opens nothing yet.
+     * Creates a writer without opening the file.
      *
-     * @param maxBytes of one file
-     * @param maxFiles kept beside it
+     * @param maxBytes the maximum size of one file
+     * @param maxFiles the number of rotated files to keep
      */
     public EventFile(Path path, long maxBytes, int maxFiles) {
         this.path = path;
@@ -46,9 +46,9 @@ public final class EventFile {
     }
 
     /**
-     * Appends lines, all or none.
+     * Appends all lines or none.
      *
-     * @param force whether they have to be on the disk when this returns
+     * @param force whether to fsync before returning
      */
     public void append(List<byte[]> lines, boolean force) throws IOException {
         int bytes = lines.stream().mapToInt(line -> line.length + 1).sum();
@@ -78,7 +78,7 @@ public final class EventFile {
         }
     }
 
-    /** A full disk may have taken a part of the lines, which will all come again. */
+    /** Rolls back a partial write, as caused by a full disk. All the lines will be retried. */
     private void takeBack(RandomAccessFile open, IOException failure) {
         try {
             open.setLength(sizeBytes);
@@ -109,7 +109,7 @@ public final class EventFile {
         return opened;
     }
 
-    /** Only the last one: where more is missing, a disk is probably not there. */
+    /** Creates only the last path element. If more is missing, a disk is probably not mounted. */
     private static void makeDirectory(Path directory) throws IOException {
         Path above = directory.getParent();
         if (above != null && !Files.isDirectory(above)) {
@@ -149,7 +149,7 @@ public final class EventFile {
         return path.resolveSibling(path.getFileName() + "." + number);
     }
 
-    /** Closes the file, which the next lines open again. */
+    /** Closes the file. The next append reopens it. */
     public void close() {
         RandomAccessFile open = file;
         file = null;

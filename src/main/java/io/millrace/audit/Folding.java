@@ -8,10 +8,11 @@ import java.util.concurrent.ConcurrentMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts deeds that come again within a minute, so that a producer costs one line a minute. The first is told at once; those that follow
- * make one more event when the minute is over, and so on until a minute is quiet.
+ * Aggregates actions that repeat within a minute, so that a producer generates one line per minute. The first
+ * occurrence is logged immediately. Repeats are logged as one event at the end of each minute, until a minute passes
+ * without any.
  *
- * <p>Thread-safe because each count is one immutable value in a concurrent map.
+ * <p>Thread-safe because each count is an immutable value in a concurrent map.
  */
 final class Folding {
     static final long WINDOW_MS = 60_000;
@@ -19,14 +20,14 @@ final class Folding {
 
     private final ConcurrentMap<Repeated, Window> windows = new ConcurrentHashMap<>();
 
-    /** Who does what. */
+    /** The aggregation key: a caller and an action. */
     record Repeated(AuditedCaller who, Deed deed) {}
 
     /**
-     * Repeats since the last event.
+     * The repeats since the last event.
      *
-     * @param endsMs monotonic time
-     * @param repeats null while there are none
+     * @param endsMs the end of the window, in monotonic time
+     * @param repeats null if there are none yet
      */
     private record Window(long endsMs, @Nullable Span repeats) {
         Window and(long timeMs) {
@@ -34,19 +35,19 @@ final class Folding {
         }
     }
 
-    /** Repeats that make an event now. */
+    /** Aggregated repeats that are due to be logged. */
     record Sum(Repeated of, Span span) {}
 
-    /** Counts a deed, if there was an event about it within the last minute. */
+    /** Counts an action if an event for it was logged within the last minute. */
     boolean counts(Repeated deed, long timeMs) {
         return windows.containsKey(deed)
                 && windows.computeIfPresent(deed, (same, window) -> window.and(timeMs)) != null;
     }
 
     /**
-     * Remembers a deed that gets its event, as long as there is room.
+     * Opens a window for an action that is being logged, if capacity allows.
      *
-     * @return false when somebody else was first: then it is counted, and needs no event
+     * @return false if another thread opened it first; the action is then counted and needs no event
      */
     boolean begins(Repeated deed, long nowMs, long timeMs) {
         if (isFull()) {
@@ -59,7 +60,9 @@ final class Folding {
         return windows.size() >= MAX_DEEDS;
     }
 
-    /** What repeated in the minutes that are over at {@code nowMs}; {@link Long#MAX_VALUE} for all. */
+    /**
+     * Returns the repeats of the windows that have ended by {@code nowMs}. Pass {@link Long#MAX_VALUE} for all windows.
+     */
     List<Sum> due(long nowMs) {
         List<Sum> sums = new ArrayList<>();
         for (Repeated deed : windows.keySet()) {

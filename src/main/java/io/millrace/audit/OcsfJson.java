@@ -13,10 +13,10 @@ import java.io.StringWriter;
 import java.io.UncheckedIOException;
 
 /**
- * Writes events as OCSF 1.2 has them, one JSON object each. Everything beyond ASCII is escaped, so that no name can do anything to a terminal
- * or break a line. Immutable.
+ * Serializes events as OCSF 1.2, one JSON object each. All non-ASCII characters are escaped, so that a name cannot
+ * control a terminal or break a line. Immutable.
  *
- * @param nodeId where it happened
+ * @param nodeId the broker on which the events occur
  */
 record OcsfJson(int nodeId, String version) {
     private static final String SCHEMA = "1.2.0";
@@ -76,7 +76,7 @@ record OcsfJson(int nodeId, String version) {
         json.writeStringField("message", message(event));
     }
 
-    /** For a person who reads along. */
+    /** Returns a human-readable summary. */
     private static String message(AuditEvent event) {
         Deed deed = event.deed();
         String who = event.who().caller().principal();
@@ -193,7 +193,7 @@ record OcsfJson(int nodeId, String version) {
         json.writeEndObject();
     }
 
-    /** Both ends of the connection. */
+    /** Writes both endpoints of the connection. */
     private void writeWay(JsonGenerator json, AuditedCaller who) throws IOException {
         json.writeObjectFieldStart("src_endpoint");
         json.writeStringField("ip", who.caller().host());
@@ -215,7 +215,7 @@ record OcsfJson(int nodeId, String version) {
         json.writeEndObject();
     }
 
-    /** What OCSF has no field for. */
+    /** Writes the attributes for which OCSF has no field. */
     private void writeUnmapped(JsonGenerator json, AuditEvent event) throws IOException {
         json.writeObjectFieldStart("unmapped");
         json.writeStringField("kind", event.deed().api().kind().word());

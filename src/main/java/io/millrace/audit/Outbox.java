@@ -12,13 +12,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Events on their way to one place, in order. What is full takes no more, and counts what it lost. Thread-safe for many who put events in and
- * one who takes them out.
+ * A bounded FIFO queue of events for one sink. When full, it drops new events and counts them. Thread-safe for multiple
+ * producers and a single consumer.
  */
 public final class Outbox {
     static final int MAX_EVENTS = 50_000;
 
-    /** Smaller than any topic takes, however large the last event is. */
+    /** Keeps a batch below any topic's size limit, however large its last event is. */
     private static final int BATCH_BYTES = 256 << 10;
 
     private static final Logger log = LoggerFactory.getLogger(Outbox.class);
@@ -30,7 +30,7 @@ public final class Outbox {
     private final LongAdder written = new LongAdder();
     private final LongAdder lost = new LongAdder();
 
-    /** Why nothing can be written now; empty when it can. */
+    /** The current write error; empty if there is none. */
     private volatile String trouble = "";
 
     Outbox(String place, Function<AuditEvent, byte[]> format) {
@@ -38,14 +38,14 @@ public final class Outbox {
         this.format = format;
     }
 
-    /** Events that are taken out together. Immutable by convention: nobody changes the bytes. */
+    /** Events that are written together. Immutable by convention: the arrays must not be modified. */
     public record Batch(List<byte[]> lines, boolean important) {
         public boolean isEmpty() {
             return lines.isEmpty();
         }
     }
 
-    /** Refusals get half of the room, so that nobody who is refused often enough pushes out what others do. */
+    /** Denials may use only half of the capacity, so that a flood of them cannot displace other events. */
     void put(AuditEvent event) {
         int most = event.deed().ending().isRefusal() ? MAX_EVENTS / 2 : MAX_EVENTS;
         if (size.incrementAndGet() > most) {
@@ -56,7 +56,7 @@ public final class Outbox {
         }
     }
 
-    /** The oldest events, which stay here until they are {@link #written}. */
+    /** Returns the oldest events, which stay queued until {@link #written} is called. */
     public Batch next() {
         List<byte[]> lines = new ArrayList<>();
         boolean important = false;
@@ -72,7 +72,7 @@ public final class Outbox {
         return new Batch(lines, important);
     }
 
-    /** The oldest events are where they belong. */
+    /** Removes the oldest events after they have been written. */
     public void written(int count) {
         for (int i = 0; i < count; i++) {
             events.remove();
@@ -86,9 +86,9 @@ public final class Outbox {
     }
 
     /**
-     * They could not be written, and have to be tried again.
+     * Records that a write failed and must be retried.
      *
-     * @param reason a clause without a full stop
+     * @param reason a clause without a trailing period
      */
     public void failed(String reason) {
         if (trouble.isEmpty()) {
@@ -102,14 +102,14 @@ public final class Outbox {
         trouble = reason;
     }
 
-    /** Why events cannot be kept now, as a sentence; empty when they can. */
+    /** Returns an error message if events cannot currently be stored, otherwise empty. */
     Optional<String> complaint() {
         return trouble.isEmpty()
                 ? Optional.empty()
                 : Optional.of("The audit log cannot be written to " + place + ": " + trouble + ".");
     }
 
-    /** Events that are not written yet. */
+    /** Returns the number of unwritten events. */
     public int waiting() {
         return size.get();
     }

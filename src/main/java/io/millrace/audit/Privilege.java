@@ -3,16 +3,19 @@ package io.millrace.audit;
 import java.util.Locale;
 
 /**
- * What an access rule gives or takes, as events have it. Immutable.
+ * The permission that an ACL grants or denies, as represented in events. Immutable.
  *
  * @param permission ALLOW or DENY
- * @param kind of the resource
- * @param host {@code *} for all
+ * @param kind the resource type
+ * @param host {@code *} for all hosts
  */
 public record Privilege(String permission, String operation, String kind, String name, boolean prefixed, String host) {
     private static final String ROLE = "Role:";
 
-    /** For example {@code allow read on topic orders}. Kafka's requests have a role as a rule about a user of that name. */
+    /**
+     * Returns a description such as {@code allow read on topic orders}. The Kafka protocol represents a role as an ACL
+     * on a user of that name.
+     */
     @Override
     public String toString() {
         if (kind.equals("USER") && name.startsWith(ROLE)) {

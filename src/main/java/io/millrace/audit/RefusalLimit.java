@@ -9,8 +9,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets a hundred refusals of each address a second through, and counts the rest: whoever tries every name there is fills no disk.
- * Thread-safe because what an address has used is one immutable value in a concurrent map.
+ * Limits denial events to 100 per second per address and counts the rest, so that a client that probes names cannot
+ * fill the disk. Thread-safe because each address's usage is an immutable value in a concurrent map.
  */
 final class RefusalLimit {
     static final int MOST_IN_A_SECOND = 100;
@@ -18,23 +18,23 @@ final class RefusalLimit {
 
     private static final long SECOND_MS = 1_000;
 
-    /** Those for whom there is no room share one limit. */
+    /** Addresses beyond the map's capacity share one limit. */
     private static final String OTHERS = "others";
 
     private final ConcurrentMap<String, Used> addresses = new ConcurrentHashMap<>();
 
     /**
-     * Refusals of one address.
+     * The denials of one address.
      *
-     * @param beganMs monotonic time at which the second began that {@code used} is about
-     * @param leftOut null when there are none
+     * @param beganMs the monotonic start time of the second that {@code used} covers
+     * @param leftOut the suppressed denials; null if there are none
      */
     private record Used(long beganMs, int used, @Nullable Span leftOut) {}
 
-    /** Refusals that have no event of their own. */
+    /** Denials that were suppressed rather than logged individually. */
     record LeftOut(String address, Span span) {}
 
-    /** Whether a refusal may have an event; it is counted otherwise. */
+    /** Returns whether a denial may be logged. Otherwise it is counted. */
     boolean admits(String address, long nowMs, long timeMs) {
         boolean known = addresses.size() < MAX_ADDRESSES || addresses.containsKey(address);
         AtomicBoolean admitted = new AtomicBoolean();
@@ -51,7 +51,7 @@ final class RefusalLimit {
         return admitted.getPlain();
     }
 
-    /** What was left out since the last call; forgets addresses that are quiet. */
+    /** Returns the denials suppressed since the last call, and evicts idle addresses. */
     List<LeftOut> due(long nowMs) {
         List<LeftOut> all = new ArrayList<>();
         for (String address : addresses.keySet()) {

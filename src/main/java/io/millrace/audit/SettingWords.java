@@ -4,15 +4,15 @@ import io.millrace.config.key.ConfigKey;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Changed settings in words: values only of keys that are known, and known not to be secret. Stateless. */
+/** Describes config changes. Values are shown only for keys that are known and not sensitive. Stateless. */
 public final class SettingWords {
     private SettingWords() {}
 
     /**
-     * One change, such as {@code retention.ms=1000}.
+     * Describes one change, such as {@code retention.ms=1000}.
      *
-     * @param definition empty for a key that nobody knows
-     * @param value null where the setting is taken back
+     * @param definition empty for an unknown key
+     * @param value null if the config is deleted
      */
     public static String of(Optional<ConfigKey> definition, String key, @Nullable String value) {
         if (value == null) {

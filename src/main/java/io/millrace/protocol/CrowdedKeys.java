@@ -17,22 +17,22 @@ import org.apache.kafka.common.protocol.types.Type;
 import org.apache.kafka.common.utils.internals.ByteUtils;
 
 /**
- * A check of large requests before they are decoded: no array may have many elements whose keys hash to the same place.
+ * Rejects large requests in which many elements of an array have colliding key hashes, before they are decoded.
  *
- * <p>The message classes keep the elements of some arrays in a hash table with linear probing, by the fields an element
- * begins with. When such a table of n colliding elements grows, it takes n^3 steps: a frame of 60 KB would hold its event
- * loop for half an hour. This walk reads the keys alone, in linear time, by the schema of the request.
+ * <p>The message classes store some arrays in a hash table with linear probing, keyed by an element's leading fields.
+ * Growing a table of n colliding elements takes n^3 steps, so a 60 KB frame would block its event loop for half an
+ * hour. This check follows the request schema and reads only the keys, in linear time.
  *
- * <p>Confined to the event loop of one connection, for one frame.
+ * <p>Confined to the event loop of one connection, and used for one frame.
  */
 final class CrowdedKeys {
-    /** Arrays of so many elements are decoded in some milliseconds whatever they hold. */
+    /** Arrays up to this size decode in a few milliseconds, regardless of their content. */
     static final int HARMLESS_COUNT = 250;
 
-    /** How far an element may be from its place; of keys that differ, even 100,000 stay some tens away. */
+    /** The maximum probe distance. Even with 100,000 distinct keys it stays in the tens. */
     private static final int MAX_DISPLACEMENT = 200;
 
-    /** A message's table begins with room for its elements, but not for more than these; then it doubles. */
+    /** A message's table is presized for at most this many elements, and doubles from there. */
     private static final int FIRST_ROOM = 1_000;
 
     private static final Map<Type, Integer> FIXED_BYTES = fixedBytes();
@@ -47,7 +47,7 @@ final class CrowdedKeys {
     private static final Set<Type> TEXT =
             Set.of(Type.STRING, Type.NULLABLE_STRING, Type.COMPACT_STRING, Type.COMPACT_NULLABLE_STRING);
 
-    /** The keys whose requests, or the answers made from them, keep elements in such tables. */
+    /** The APIs whose requests, or the responses built from them, use such tables. */
     private static final Set<ApiKeys> TABLES = EnumSet.of(
             ApiKeys.PRODUCE,
             ApiKeys.METADATA,
@@ -89,15 +89,17 @@ final class CrowdedKeys {
         return bytes;
     }
 
-    /** Whether a request of this key needs the check when it has more than {@link #HARMLESS_COUNT} of something. */
+    /**
+     * Returns whether requests of this API need the check if an array has more than {@link #HARMLESS_COUNT} elements.
+     */
     static boolean concern(ApiKeys key) {
         return TABLES.contains(key);
     }
 
     /**
-     * Goes over a request's body, from the position of {@code body}, which it consumes.
+     * Scans a request body from the buffer's position, consuming {@code body}.
      *
-     * @throws RuntimeException when too many keys collide, or the body does not follow its schema
+     * @throws RuntimeException if too many keys collide or the body does not match its schema
      */
     static void check(Schema schema, ByteBuffer body) {
         new CrowdedKeys(body).walk(schema);
@@ -148,7 +150,7 @@ final class CrowdedKeys {
         }
     }
 
-    /** The hash of what the next element is called: a name or number, with the type or the id that may stand in front. */
+    /** Returns the hash of the next element's key: a name or number, plus any preceding type or ID. */
     private int keyHash(Type element) {
         int start = buffer.position();
         int hash = 0;
@@ -166,13 +168,13 @@ final class CrowdedKeys {
         return hash;
     }
 
-    /** Whether the text that comes next is null: its length would begin with a zero bit, or be more than nothing. */
+    /** Returns whether the next string is null, judging by the first byte of its length prefix. */
     private boolean absentText(Type type) {
         byte first = buffer.get(buffer.position());
         return COMPACT.contains(type) ? first == 0 : first < 0;
     }
 
-    /** The hash of a field, behind which the walk stands then; 0 for null and for what is no part of a key. */
+    /** Consumes a field and returns its hash, or 0 if it is null or not part of a key. */
     private int fieldHash(Type type) {
         if (TEXT.contains(type)) {
             byte[] text = new byte[checked(Math.max(0, length(type)))];
@@ -194,7 +196,10 @@ final class CrowdedKeys {
         return 0;
     }
 
-    /** Whether linear probing would displace some element far, at any of the sizes that the table has while it grows. */
+    /**
+     * Returns whether linear probing would displace an element too far at any size that the table passes through as it
+     * grows.
+     */
     private static boolean crowded(int[] hashes) {
         int first = 2 * Math.min(hashes.length, FIRST_ROOM) + 1;
         for (int slots = first; slots / 2 <= 2 * hashes.length; slots = 2 * slots + 1) {
@@ -203,7 +208,7 @@ final class CrowdedKeys {
                 arrivals[(hashes[i] & Integer.MAX_VALUE) % slots]++;
             }
             int displaced = 0;
-            for (int i = 0; i < 2 * slots; i++) { // Twice around: the end of the table runs over into its start.
+            for (int i = 0; i < 2 * slots; i++) { // Two passes, because probing wraps around the end of the table.
                 displaced = Math.max(0, displaced + arrivals[i % slots] - 1);
                 if (displaced > MAX_DISPLACEMENT) {
                     return true;
@@ -213,7 +218,7 @@ final class CrowdedKeys {
         return false;
     }
 
-    /** The length in front of text, bytes or records; negative for null. */
+    /** Reads the length prefix of a string, bytes or records field. Negative means null. */
     private int length(Type type) {
         if (COMPACT.contains(type)) {
             return ByteUtils.readUnsignedVarint(buffer) - 1;

@@ -4,16 +4,16 @@ import org.apache.kafka.common.message.RequestHeaderData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.requests.AbstractRequest;
 
-/** What a frame turned out to be. Immutable. */
+/** The result of decoding a frame. Immutable. */
 public sealed interface DecodedRequest {
     /**
-     * A request this node answers.
+     * A request that this broker supports.
      *
-     * @param version in which the body was read and the answer is written
-     * @param bodyBytes size of the body as it came, without the header
-     * @param sharesFrame whether the message still points into the frame, which must then outlive the message
-     * @param unknownVersion an ApiVersions request of a version this node does not know: its body was not read, and it
-     *     is answered in version 0 so that the client can choose again (KIP-511)
+     * @param version the API version of the request body and of the response
+     * @param bodyBytes the wire size of the body, excluding the header
+     * @param sharesFrame whether the message references the frame, which must then outlive it
+     * @param unknownVersion whether this is an ApiVersions request of an unsupported version; its body was not read,
+     *     and the response uses version 0 so that the client can retry (KIP-511)
      */
     record Request(
             ApiKeys key,
@@ -25,6 +25,6 @@ public sealed interface DecodedRequest {
             boolean unknownVersion)
             implements DecodedRequest {}
 
-    /** No request, or none this node answers: the connection must be closed. */
+    /** A malformed or unsupported request. The connection must be closed. */
     record Refused(String reason) implements DecodedRequest {}
 }

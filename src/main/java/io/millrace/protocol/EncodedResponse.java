@@ -5,20 +5,20 @@ import io.netty.buffer.ByteBuf;
 import java.util.List;
 
 /**
- * An answer ready for the socket: its parts in order. Whoever holds it writes every part or releases all of them.
+ * An encoded response, as an ordered list of parts. The owner must either write or release all of them.
  *
- * @param sizeBytes of all parts, the length field included
+ * @param sizeBytes the total size, including the length prefix
  */
 public record EncodedResponse(List<Part> parts, long sizeBytes) {
     /** The heap that one part takes until it is sent: the slice or buffer, its promise and its entry in the socket's queue. */
     private static final int PART_BYTES = 256;
 
-    /** A piece of the answer. */
+    /** One part of the response. */
     public sealed interface Part {
-        /** Frees what the part holds, instead of writing it. */
+        /** Releases the part without writing it. */
         void release();
 
-        /** Bytes in memory; released by whoever writes them. */
+        /** An in-memory buffer, released by the writer. */
         record Bytes(ByteBuf buffer) implements Part {
             @Override
             public void release() {
@@ -26,7 +26,7 @@ public record EncodedResponse(List<Part> parts, long sizeBytes) {
             }
         }
 
-        /** Records left where they are; closed by whoever sends them. */
+        /** Records that have not been copied, closed by the sender. */
         record Slice(RecordSlice records) implements Part {
             @Override
             public void release() {
@@ -46,7 +46,7 @@ public record EncodedResponse(List<Part> parts, long sizeBytes) {
         return bytes;
     }
 
-    /** Frees all parts, instead of writing them. */
+    /** Releases all parts without writing them. */
     public void release() {
         parts.forEach(Part::release);
     }

@@ -10,16 +10,17 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Cuts the byte stream of one connection into frames: length 4, then that many bytes. The socket reads straight into
- * {@link #window}, and a frame is a slice of the buffer it was read into, so its bytes are copied at most once, and
- * only where a frame crosses the end of a buffer.
+ * Splits the byte stream of one connection into frames with a 4-byte length prefix. The socket reads directly into
+ * {@link #window}, and a frame is a slice of the read buffer. Bytes are therefore copied at most once, and only if a
+ * frame crosses the end of a buffer.
  *
- * <p>Confined to the connection's event loop. Memory grows with the bytes that arrived, not with the length that was
- * claimed: an incomplete frame holds at most twice its received bytes, unless a frame of half its size was completed on this
- * connection before, or its owner has reserved it ({@link #expect}). A connection that is silent between frames holds no buffer.
+ * <p>Confined to the connection's event loop. Memory grows with the bytes received, not with the declared length: an
+ * incomplete frame holds at most twice its received bytes, unless this connection has already completed a frame of half
+ * its size or the owner has reserved the space ({@link #expect}). A connection that is idle between frames holds no
+ * buffer.
  */
 public final class FrameAssembler {
-    /** The first bytes of a client that begins with TLS; as a length they are beyond any limit. */
+    /** The first bytes of a TLS handshake. Read as a length, they exceed any limit. */
     private static final int TLS_HANDSHAKE = 0x1603;
 
     private static final int LENGTH_BYTES = 4;
@@ -29,7 +30,7 @@ public final class FrameAssembler {
     private static final int MAX_TRUSTED_BYTES = 4 << 20;
     private static final int FRAMES_PER_BUFFER = 4;
 
-    /** What a TLS record that crosses the end of a frame can add; without space for it the whole frame would be copied. */
+    /** Extra space for a TLS record that crosses the end of a frame. Without it, the whole frame would be copied. */
     private static final int TLS_RECORD_BYTES = 16 << 10;
 
     private static final int MAX_HEAP_BYTES = 2 * TLS_RECORD_BYTES;
@@ -38,38 +39,41 @@ public final class FrameAssembler {
     private final int maxFrameBytes;
     private final BooleanSupplier lowOnMemory;
 
-    /** The rest of a frame that is taken in parts; 0 if the pending bytes begin with a length field. */
+    /** The remaining bytes of a frame that is taken in parts; 0 if the pending bytes begin with a length prefix. */
     private int restBytes;
 
-    /** Whether bytes arrive in buffers of their own, as under TLS. */
+    /** Whether bytes arrive in separate buffers, as they do with TLS. */
     private boolean copies;
 
-    /** Bytes read and not yet taken, between its indices; null when there are none. */
+    /** The readable bytes have been received but not yet taken. Null if there are none. */
     private @Nullable ByteBuf buffer;
 
-    /** The last window handed out; only compared, never touched. */
+    /** The last window returned. Used only for identity comparison. */
     private @Nullable ByteBuf window;
 
-    /** Largest recent frame with its length field; decays, so that one large frame is forgotten. */
+    /**
+     * The size of the largest recent frame, including its length prefix. It decays, so that a single large frame has no
+     * lasting effect.
+     */
     private int recentFrameBytes;
 
     /**
-     * Starts without any memory.
+     * Creates an assembler without allocating a buffer.
      *
-     * @param maxFrameBytes largest length a client may claim
+     * @param maxFrameBytes the largest length that a client may declare
      */
     public FrameAssembler(ByteBufAllocator allocator, int maxFrameBytes) {
         this(allocator, maxFrameBytes, () -> false);
     }
 
-    /** The same, with buffers no larger than necessary while {@code lowOnMemory} is true. */
+    /** Creates an assembler that keeps its buffers minimal while {@code lowOnMemory} is true. */
     public FrameAssembler(ByteBufAllocator allocator, int maxFrameBytes, BooleanSupplier lowOnMemory) {
         this.lowOnMemory = lowOnMemory;
         this.allocator = allocator;
         this.maxFrameBytes = maxFrameBytes;
     }
 
-    /** Space for the next read: a buffer without readable bytes that the caller fills and passes to {@link #received}. */
+    /** Returns an empty buffer for the next read, which the caller fills and passes to {@link #received}. */
     public ByteBuf window() {
         ByteBuf target = writable(pendingBytes() < LENGTH_BYTES ? MIN_WINDOW_BYTES : 1);
         window = target.retainedSlice(target.writerIndex(), target.writableBytes())
@@ -77,8 +81,8 @@ public final class FrameAssembler {
         return window;
     }
 
-    /** Takes over bytes that were read, into the window or (under TLS) elsewhere, and releases {@code bytes}. */
-    @SuppressWarnings("ReferenceEquality") // Another buffer of the same content is not the window.
+    /** Accepts bytes that were read into the window or, with TLS, into another buffer. Releases {@code bytes}. */
+    @SuppressWarnings("ReferenceEquality") // A different buffer with equal content is not the window.
     public void received(ByteBuf bytes) {
         try {
             int count = bytes.readableBytes();
@@ -94,7 +98,7 @@ public final class FrameAssembler {
         }
     }
 
-    /** Why the stream cannot be cut any further, when its next length is impossible. */
+    /** Returns an error message if the next length prefix is invalid, which makes the rest of the stream unreadable. */
     public Optional<String> violation() {
         if (pendingBytes() < LENGTH_BYTES) {
             return Optional.empty();
@@ -112,12 +116,12 @@ public final class FrameAssembler {
                 : Optional.empty();
     }
 
-    /** Whether a whole frame is here; the caller has checked {@link #violation}. */
+    /** Returns whether a complete frame is available. The caller must check {@link #violation} first. */
     public boolean hasFrame() {
         return pendingBytes() >= LENGTH_BYTES && pendingBytes() - LENGTH_BYTES >= nextLength();
     }
 
-    /** The next frame without its length field; the caller releases it. */
+    /** Takes the next frame, without its length prefix. The caller must release it. */
     public ByteBuf takeFrame() {
         Invariants.check(hasFrame(), "no complete frame in %d bytes", pendingBytes());
         ByteBuf source = held();
@@ -137,7 +141,7 @@ public final class FrameAssembler {
         return part;
     }
 
-    /** Makes space for this many pending bytes, so that they are not copied again. */
+    /** Allocates space for this many pending bytes, so that they are not copied again. */
     public void expect(int totalBytes) {
         if (held().writableBytes() < totalBytes - pendingBytes()) {
             int slackBytes = copies && totalBytes > MAX_FRESH_BUFFER_BYTES ? TLS_RECORD_BYTES : 0;
@@ -161,14 +165,14 @@ public final class FrameAssembler {
         }
     }
 
-    /** Gives the buffer back when nobody needs it; to be called when reading pauses and when a frame was released. */
+    /** Releases the buffer if it is unused. Call this when reading pauses and after a frame is released. */
     public void trim() {
         if (buffer != null && !buffer.isReadable() && buffer.refCnt() == 1) {
             release();
         }
     }
 
-    /** Gives the buffer back, with whatever is in it. */
+    /** Releases the buffer and discards its content. */
     public void release() {
         if (buffer != null) {
             buffer.release();
@@ -176,7 +180,7 @@ public final class FrameAssembler {
         }
     }
 
-    /** Bytes of memory held for a frame that is not complete yet. */
+    /** Returns the memory held for an incomplete frame, in bytes. */
     public int heldBytes() {
         return buffer == null || !buffer.isReadable() ? 0 : buffer.capacity();
     }
@@ -186,7 +190,7 @@ public final class FrameAssembler {
         return buffer == null || !buffer.isDirect() ? 0 : buffer.capacity();
     }
 
-    /** Bytes that were read and not taken. */
+    /** Returns the number of bytes received but not yet taken. */
     public int pendingBytes() {
         return buffer == null ? 0 : buffer.readableBytes();
     }
@@ -206,7 +210,10 @@ public final class FrameAssembler {
         return Objects.requireNonNull(buffer, "nothing was read");
     }
 
-    /** A buffer with space for at least {@code count} more bytes, and for the rest of the frame where that is trusted. */
+    /**
+     * Returns a buffer with space for at least {@code count} more bytes, and for the rest of the frame if its length is
+     * trusted.
+     */
     private ByteBuf writable(int count) {
         if (buffer != null && !buffer.isReadable() && buffer.refCnt() == 1) {
             if (buffer.isDirect() && buffer.capacity() <= MAX_FRESH_BUFFER_BYTES) {
@@ -221,7 +228,7 @@ public final class FrameAssembler {
         return held();
     }
 
-    /** Bytes still missing in the current frame, or 0 when it is too large to be believed. */
+    /** Returns the bytes missing from the current frame, or 0 if its declared length is too large to trust. */
     private int trustedRest() {
         int pending = pendingBytes();
         if (pending < LENGTH_BYTES || restBytes > 0 || nextLength() > trustedBytes() || lowOnMemory.getAsBoolean()) {
@@ -235,8 +242,8 @@ public final class FrameAssembler {
     }
 
     /**
-     * For what begins with a new frame: several frames of the usual size. One that would not fit gets a buffer of its own as soon as
-     * its length is here, so the less was read before, the less is copied.
+     * Returns the size of a buffer that starts with a new frame: enough for several typical frames. A larger frame gets
+     * its own buffer as soon as its length is known, so a smaller first read means less copying.
      */
     private int freshBytes() {
         if (lowOnMemory.getAsBoolean()) {
@@ -268,7 +275,7 @@ public final class FrameAssembler {
         }
         long whole = (long) nextLength() + LENGTH_BYTES;
         long doubled = Math.max(2L * pending, freshBytes());
-        // Nobody takes frames now, and more come all the same: what a client left behind that is gone.
+        // Data is arriving although no frames are being taken: the remainder from a client that has disconnected.
         if (whole <= pending) {
             return (int) Math.max(needed, doubled);
         }

@@ -1,11 +1,11 @@
 package io.millrace.protocol;
 
 /**
- * Which slices are read into the answer's buffer instead of being sent from their file: a system call and a separate
- * write cost more than copying a small slice, and the copies of one answer are bounded.
+ * Decides which record slices are copied into the response buffer instead of being sent from their file. Copying a
+ * small slice is cheaper than a system call and a separate write. The total copied per response is bounded.
  *
- * <p>Asked once for each slice of an answer, in order; two fresh policies give the same answers to the same questions.
- * Confined to the encoding of one answer.
+ * <p>Called once for each slice of a response, in order. Deterministic: two new instances give the same results for the
+ * same calls. Used for encoding a single response.
  */
 final class InlinePolicy {
     static final int MAX_SLICE_BYTES = 16 << 10;

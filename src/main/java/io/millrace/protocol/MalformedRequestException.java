@@ -1,6 +1,6 @@
 package io.millrace.protocol;
 
-/** Bytes that are no request; the connection they came from cannot be used any more. */
+/** Thrown if bytes are not a valid request. The connection is unusable afterward. */
 final class MalformedRequestException extends IllegalArgumentException {
     private static final long serialVersionUID = 1L;
 

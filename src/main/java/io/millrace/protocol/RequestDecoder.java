@@ -12,10 +12,7 @@ import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.ApiVersionsRequest;
 import org.apache.kafka.common.requests.RequestAndSize;
 
-/**
- * Turns a frame into a request: header, then body. Never throws for what a client sent. Thread-safe because it has no
- * state.
- */
+/** Decodes the header and body of a request frame. Never throws on invalid client input. Stateless and thread-safe. */
 public final class RequestDecoder {
     /** Only Produce carries records; everything else is decoded to objects and must be small. */
     static final int MAX_BYTES_WITHOUT_RECORDS = 8 << 20;
@@ -24,7 +21,7 @@ public final class RequestDecoder {
 
     private final SupportedVersions versions;
 
-    /** Which versions of which keys this node answers. */
+    /** The API versions that this broker supports. */
     @FunctionalInterface
     public interface SupportedVersions {
         boolean supports(ApiKeys key, short version);
@@ -61,7 +58,9 @@ public final class RequestDecoder {
         }
     }
 
-    /** Why a request of this length is rejected; known before the request has arrived. */
+    /**
+     * Returns the reason for rejecting a request of this length, if any. Can be called before the request has arrived.
+     */
     public static Optional<String> lengthViolation(short apiKey, int length) {
         if (apiKey == ApiKeys.PRODUCE.id || length <= MAX_BYTES_WITHOUT_RECORDS) {
             return Optional.empty();
@@ -73,7 +72,7 @@ public final class RequestDecoder {
                         : "unknown API key " + apiKey);
     }
 
-    /** Whether the request keeps pointing into its frame although it has no records, as JoinGroup does. */
+    /** Returns whether the decoded request references its frame even though it has no records, as JoinGroup does. */
     public static boolean keepsFrameWithoutRecords(ByteBuf frame) {
         short id = frame.readableBytes() < Short.BYTES ? -1 : frame.getShort(frame.readerIndex());
         return id != ApiKeys.PRODUCE.id && ApiKeys.hasId(id) && ApiKeys.forId(id).requiresDelayedAllocation;

@@ -8,23 +8,23 @@ import org.apache.kafka.common.utils.internals.ByteUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a request's fields from its frame and bounds what decoding may allocate: a request of more than {@link
- * #MAX_FIELDS} fields is refused, however small each of them is, because every field becomes an object on the heap.
- * Bounds the time of decoding as well: before the first long array of a guarded body its keys are checked.
+ * Reads a request's fields from its frame and bounds the memory that decoding allocates. Every field becomes a heap
+ * object, so a request with more than {@link #MAX_FIELDS} fields is rejected, however small they are. It also bounds
+ * decoding time: a guarded body is checked for colliding keys before its first long array is read.
  *
- * <p>Confined to the connection's event loop. Byte buffers and records stay slices of the frame.
+ * <p>Confined to the connection's event loop. Byte buffers and records remain slices of the frame.
  */
 final class RequestReadable implements Readable {
-    /** Some 100,000 partitions in one fetch; decodes to at most a few tens of megabytes. */
+    /** Enough for about 100,000 partitions in one fetch. Decodes to at most a few tens of megabytes. */
     static final int MAX_FIELDS = 1_000_000;
 
     private final ByteBuffer buffer;
     private int fieldsLeft;
 
-    /** The number read last; in front of an array that is the count of its elements. */
+    /** The last number read. Before an array, this is its element count. */
     private int lastNumber;
 
-    /** Schema of a body whose keys are still to be checked if it turns out to be long; null for any other. */
+    /** The schema of a body whose keys must still be checked if it has a long array; otherwise null. */
     private @Nullable Schema guarded;
 
     private int bodyPosition;
@@ -38,7 +38,7 @@ final class RequestReadable implements Readable {
         this.fieldsLeft = fieldsLeft;
     }
 
-    /** Has the body that begins here checked for colliding keys, if one of its arrays is long. */
+    /** Enables the key collision check for the body that starts here. It runs only if an array is long. */
     void guard(Schema schema) {
         guarded = schema;
         bodyPosition = buffer.position();
@@ -116,8 +116,8 @@ final class RequestReadable implements Readable {
     }
 
     /**
-     * The bytes left, but never more than the fields left: the generated code checks array lengths against this number
-     * before it allocates the array, and an element is at least one field.
+     * Returns the remaining bytes, capped at the remaining field budget. The generated code checks an array's length
+     * against this value before allocating it, and each element is at least one field.
      */
     @Override
     public int remaining() {

@@ -13,8 +13,8 @@ import org.apache.kafka.common.protocol.ObjectSerializationCache;
 import org.apache.kafka.common.record.internal.BaseRecords;
 
 /**
- * Writes answers: length, header and body into one buffer of exactly the right size, large record slices left out as
- * parts of their own. Thread-safe because it has no state of its own besides the allocator.
+ * Encodes a response's length, header and body into one exactly sized buffer. Large record slices become separate
+ * parts. Thread-safe because its only state is the allocator.
  */
 public final class ResponseEncoder {
     private static final int LENGTH_BYTES = 4;
@@ -26,15 +26,15 @@ public final class ResponseEncoder {
     }
 
     /**
-     * Encodes an answer and takes over its slices; when it throws, the slices are closed.
+     * Encodes a response and takes ownership of its slices. On failure, the slices are closed.
      *
-     * @throws UncheckedIOException when a slice could not be read
+     * @throws UncheckedIOException if a slice cannot be read
      */
     public EncodedResponse encode(ApiKeys key, short version, int correlationId, ApiMessage body) {
         return encode(key, version, correlationId, body, false);
     }
 
-    /** The same; with {@code lowOnMemory} even small slices are left in their files. */
+    /** Encodes a response. With {@code lowOnMemory}, even small slices are left in their files. */
     public EncodedResponse encode(ApiKeys key, short version, int correlationId, ApiMessage body, boolean lowOnMemory) {
         ResponseHeaderData header = new ResponseHeaderData().setCorrelationId(correlationId);
         short headerVersion = key.responseHeaderVersion(version);
@@ -59,7 +59,7 @@ public final class ResponseEncoder {
         }
     }
 
-    /** Closes the slices of an answer that will not be written. */
+    /** Closes the slices of a response that will not be written. */
     public static void discard(ApiMessage body) {
         if (body instanceof FetchResponseData fetch) {
             for (var topic : fetch.responses()) {
@@ -82,7 +82,7 @@ public final class ResponseEncoder {
         }
     }
 
-    /** Counts apart what goes into the buffer and what is sent from files. */
+    /** Counts buffered bytes and bytes sent from files separately. */
     private static final class Sizes extends MessageSizeAccumulator {
         private final InlinePolicy inline;
 

@@ -15,8 +15,8 @@ import org.apache.kafka.common.record.internal.BaseRecords;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 
 /**
- * Writes the fields of one answer into a buffer that is large enough, and cuts it where a large slice belongs. Owned by
- * the encoder for the time of one answer.
+ * Writes the fields of one response into a presized buffer, and splits the buffer wherever a large slice goes. Owned by
+ * the encoder for the duration of one response.
  */
 final class ResponseWritable implements Writable {
     private final ByteBuf buffer;
@@ -133,7 +133,7 @@ final class ResponseWritable implements Writable {
         }
     }
 
-    /** The finished answer, which owns buffer and slices from here on. */
+    /** Returns the finished response, which takes ownership of the buffer and slices. */
     EncodedResponse finish(int sizeBytes) {
         if (parts.isEmpty()) {
             Invariants.check(

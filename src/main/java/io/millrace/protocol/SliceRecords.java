@@ -6,10 +6,10 @@ import org.apache.kafka.common.record.internal.BaseRecords;
 import org.apache.kafka.common.record.internal.RecordsSend;
 
 /**
- * A record slice in the place where Kafka's messages carry records; only {@link ResponseEncoder} can write it.
+ * Adapts a record slice to the records field of Kafka's messages. Only {@link ResponseEncoder} can write it.
  *
- * <p>Owned by the message it is in, and with it by the connection. The slice is closed exactly once: by whoever took
- * it, or by {@link #discard}.
+ * <p>Owned by its message, and thus by the connection. The slice is closed exactly once, either by the caller that
+ * takes it or by {@link #discard}.
  */
 public final class SliceRecords implements BaseRecords {
     private final RecordSlice slice;
@@ -24,14 +24,14 @@ public final class SliceRecords implements BaseRecords {
         return slice.sizeBytes();
     }
 
-    /** Hands the slice, and the duty to close it, to the caller; once. */
+    /** Transfers the slice to the caller, who must close it. May be called only once. */
     RecordSlice take() {
         Invariants.check(!taken, "a record slice was written twice");
         taken = true;
         return slice;
     }
 
-    /** Closes the slice unless somebody took it. */
+    /** Closes the slice unless it has been taken. */
     public void discard() {
         if (!taken) {
             taken = true;

@@ -1,5 +1,6 @@
 /**
- * Kafka's wire format around kafka-clients' generated messages: frames, headers, encoding. May depend on record.
+ * The Kafka wire protocol, built on the generated messages of kafka-clients: framing, headers and encoding. May depend
+ * on record.
  */
 @NullMarked
 package io.millrace.protocol;

@@ -6,9 +6,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * All quotas that are set. Immutable.
+ * All configured client quotas. Immutable.
  *
- * @param limits by whom they are set for; never empty for one
+ * @param limits the limits by entity; every entity has at least one
  */
 public record ClientQuotas(Map<QuotaEntity, Map<QuotaKind, Double>> limits) {
     public static final ClientQuotas NONE = new ClientQuotas(Map.of());
@@ -18,18 +18,18 @@ public record ClientQuotas(Map<QuotaEntity, Map<QuotaKind, Double>> limits) {
     }
 
     /**
-     * The limit that holds for a client, and with whom it shares it.
+     * The limit that applies to a client, and the group of clients that share it.
      *
-     * @param share clients with an equal one use up the same quota
-     * @param setFor whose quota it is, which may be that of everybody
+     * @param share clients with equal values consume the same quota
+     * @param setFor the entity on which the quota is configured, which may be a default entity
      */
     public record Limit(Share share, double rate, QuotaEntity setFor) {}
 
     /**
-     * Those who use up one quota together. Immutable.
+     * Identifies the clients that consume one quota together. Immutable.
      *
-     * @param user empty where all users share it
-     * @param client empty where all client ids share it
+     * @param user empty if all users share the quota
+     * @param client empty if all client IDs share the quota
      */
     public record Share(QuotaKind kind, String user, String client) {}
 
@@ -37,13 +37,13 @@ public record ClientQuotas(Map<QuotaEntity, Map<QuotaKind, Double>> limits) {
         return limits.isEmpty();
     }
 
-    /** The quotas once these are the limits of an entity; there may be none. */
+    /** Returns a copy with the limits of one entity replaced. The new limits may be empty. */
     public ClientQuotas with(QuotaEntity entity, Map<QuotaKind, Double> changed) {
         var all = PersistentMap.copyOf(limits);
         return new ClientQuotas(changed.isEmpty() ? all.without(entity) : all.with(entity, Map.copyOf(changed)));
     }
 
-    /** The limit of a kind that holds for a client: the one that is set most closely for it. */
+    /** Returns the most specific limit of this type that applies to a client. */
     public Optional<Limit> of(QuotaKind kind, String user, String client) {
         if (limits.isEmpty()) {
             return Optional.empty();
@@ -67,7 +67,7 @@ public record ClientQuotas(Map<QuotaEntity, Map<QuotaKind, Double>> limits) {
                 List.of(both, both, allClients, both, both, allClients, allUsers, allUsers));
     }
 
-    /** The limit of new connections from an address. */
+    /** Returns the connection creation rate limit of an address. */
     public Optional<Limit> ofAddress(String address) {
         Share own = new Share(QuotaKind.CONNECTIONS, "", address);
         return first(

@@ -9,7 +9,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Limits of one entity that somebody wants to set or take away, as they were sent: Kafka's words, not looked at yet. Immutable.
+ * A request to set or remove the limits of one entity, as received: it uses Kafka's names and has not been validated.
+ * Immutable.
  */
 public record QuotaChange(List<Name> names, List<Wish> wishes) {
     public QuotaChange {
@@ -18,20 +19,20 @@ public record QuotaChange(List<Name> names, List<Wish> wishes) {
     }
 
     /**
-     * Part of whom it is about.
+     * One component of the entity.
      *
-     * @param name empty for the default
+     * @param name empty for the default entity
      */
     public record Name(String subject, Optional<String> name) {}
 
     /**
-     * One limit.
+     * A change to one limit.
      *
-     * @param rate empty to take it away
+     * @param rate empty to remove the limit
      */
     public record Wish(String kind, Optional<Double> rate) {}
 
-    /** What is wrong with it, for a person; empty when it can be done. */
+    /** Returns a user-facing validation error, or empty if the change is valid. */
     public Optional<String> complaint() {
         return complaintAboutNames().or(this::complaintAboutWishes);
     }
@@ -88,7 +89,7 @@ public record QuotaChange(List<Name> names, List<Wish> wishes) {
         return names.stream().anyMatch(part -> part.subject().equals(QuotaSubject.IP.word()));
     }
 
-    /** Whom it is about; only of one without a complaint. */
+    /** Returns the entity. The change must be valid. */
     public QuotaEntity entity() {
         Map<QuotaSubject, Optional<String>> parts = new HashMap<>();
         for (Name part : names) {
@@ -98,7 +99,7 @@ public record QuotaChange(List<Name> names, List<Wish> wishes) {
         return new QuotaEntity(parts);
     }
 
-    /** The limits of the entity once this is done; only of one without a complaint. */
+    /** Returns the entity's limits after this change. The change must be valid. */
     public Map<QuotaKind, Double> applyTo(Map<QuotaKind, Double> before) {
         Map<QuotaKind, Double> after = new HashMap<>(before);
         for (Wish wish : wishes) {

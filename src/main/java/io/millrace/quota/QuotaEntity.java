@@ -6,9 +6,10 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Whose quota it is: a user, a client id, both together, or an address. Immutable.
+ * The entity to which a quota applies: a user, a client ID, both, or an IP address. Immutable.
  *
- * @param names of what it is set for; empty for the default, which holds for all that have none of their own
+ * @param names the name for each entity type; empty for the default, which applies to all entities without their own
+ *     quota
  */
 public record QuotaEntity(Map<QuotaSubject, Optional<String>> names) {
     public QuotaEntity {
@@ -23,7 +24,7 @@ public record QuotaEntity(Map<QuotaSubject, Optional<String>> names) {
         return new QuotaEntity(Map.of(QuotaSubject.USER, user, QuotaSubject.CLIENT_ID, client));
     }
 
-    /** For people, such as {@code user 'ann', client-id (default)}. */
+    /** Returns a human-readable form, such as {@code user 'ann', client-id (default)}. */
     public String describe() {
         return new TreeMap<>(names)
                 .entrySet().stream()

@@ -4,29 +4,29 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Which quotas somebody wants to see. Immutable.
+ * A filter for describing quotas. Immutable.
  *
- * @param parts what a quota must be set for
- * @param strict whether it must be set for nothing else
+ * @param parts the components that an entity must match
+ * @param strict whether the entity must have no other components
  */
 public record QuotaFilter(Map<QuotaSubject, Match> parts, boolean strict) {
     public QuotaFilter {
         parts = Map.copyOf(parts);
     }
 
-    /** Which names of one subject are wanted. */
+    /** Matches the names of one entity type. */
     public sealed interface Match {
-        /** One name. */
+        /** Matches one name. */
         record Named(String name) implements Match {}
 
-        /** The default for all that have none of their own. */
+        /** Matches the default entity. */
         record Default() implements Match {}
 
-        /** Whatever is set. */
+        /** Matches any entity of the type. */
         record Any() implements Match {}
     }
 
-    /** Whether the quotas of an entity are wanted. */
+    /** Returns whether the entity matches this filter. */
     public boolean takes(QuotaEntity entity) {
         return (!strict || entity.names().size() == parts.size())
                 && parts.entrySet().stream()

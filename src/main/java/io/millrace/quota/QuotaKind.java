@@ -2,17 +2,17 @@ package io.millrace.quota;
 
 import java.util.Optional;
 
-/** What a quota limits. */
+/** The type of a quota. */
 public enum QuotaKind {
-    /** Bytes that a client sends in produce requests, a second. */
+    /** Produce request bytes per second. */
     PRODUCED_BYTES("producer_byte_rate", true),
-    /** Bytes that a client gets in answers to fetches, a second. */
+    /** Fetch response bytes per second. */
     FETCHED_BYTES("consumer_byte_rate", true),
-    /** Time of a thread that a client's requests take, in percent. */
+    /** Request processing time, as a percentage of one thread. */
     REQUEST_TIME("request_percentage", false),
-    /** Partitions that a client creates and deletes, a second. */
+    /** Partitions created or deleted per second. */
     MUTATIONS("controller_mutation_rate", false),
-    /** Connections that are opened from an address, a second. */
+    /** New connections per second from one address. */
     CONNECTIONS("connection_creation_rate", true);
 
     private final String word;
@@ -23,30 +23,30 @@ public enum QuotaKind {
         this.whole = whole;
     }
 
-    /** Kafka's name of it. */
+    /** Returns Kafka's name for this quota. */
     public String word() {
         return word;
     }
 
-    /** Whether such a limit is a whole number. */
+    /** Returns whether the limit must be an integer. */
     public boolean isWhole() {
         return whole;
     }
 
-    /** Whether it is set for addresses, not for users and client ids. */
+    /** Returns whether this quota applies to IP addresses rather than to users and client IDs. */
     public boolean isOfAddresses() {
         return this == CONNECTIONS;
     }
 
     /**
-     * Whether the nodes of a cluster may share such a quota. One of time or connections keeps a single node from being overrun, whatever
-     * the others do.
+     * Returns whether this quota can be shared across brokers. Request time and connection quotas protect a single
+     * broker from overload, regardless of the load on others.
      */
     boolean isSharable() {
         return this != REQUEST_TIME && this != CONNECTIONS;
     }
 
-    /** The kind that Kafka calls so. */
+    /** Returns the quota type with this Kafka name. */
     public static Optional<QuotaKind> named(String word) {
         for (QuotaKind kind : values()) {
             if (kind.word.equals(word)) {

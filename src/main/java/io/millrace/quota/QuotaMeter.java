@@ -4,27 +4,28 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.DoubleAdder;
 
 /**
- * How much of one quota is used. What comes in is written down as the moment at which the quota would have allowed for all of it; a client
- * that was quiet may be ahead of it by a window. One that was quiet for so long that all is allowed for is as good as new.
+ * Tracks the usage of one quota as the time at which the quota will have paid for all usage so far. An idle client may
+ * burst by up to one window. A meter that has been idle long enough to pay off all usage is equivalent to a new one.
  *
- * <p>Where several nodes share a quota, this one has a part of it. What a client has ahead or owes is an amount, and stays the same when
- * the part changes. It is told to wait as if it had all of the quota: the part may have grown by then, and if not, it is told again.
+ * <p>If several brokers share a quota, this broker has a fraction of it. A client's credit or debt is an absolute
+ * amount and does not change with the fraction. The throttle time is computed against the whole quota: the fraction may
+ * have grown by the time it ends, and otherwise the client is throttled again.
  *
- * <p>Thread-safe because that moment is atomic: the connections of a client are on many event loops.
+ * <p>Thread-safe because the timestamp is atomic; a client's connections are spread over many event loops.
  */
 final class QuotaMeter {
     private static final double NANOS_A_SECOND = 1e9;
-    /** A century: sums of it do not run over. */
+    /** A century, small enough that sums do not overflow. */
     private static final double LONGEST_NANOS = 3e18;
 
     private final long windowNanos;
     private final AtomicLong allowedAtNanos;
-    /** Everything since the meter was made. */
+    /** The total usage since the meter was created. */
     private final DoubleAdder used = new DoubleAdder();
 
     private volatile double taken;
     private volatile boolean strained;
-    /** More than 0, at most 1. */
+    /** This broker's fraction of the quota, in (0, 1]. */
     private volatile double part;
 
     QuotaMeter(long windowNanos, double part, long nowNanos) {
@@ -34,10 +35,10 @@ final class QuotaMeter {
     }
 
     /**
-     * Counts what was used.
+     * Records usage.
      *
-     * @param rate of the whole quota, a second
-     * @return how long the client has to be quiet until it is within its quota again; 0 when it is
+     * @param rate the whole quota, per second
+     * @return the time until the client is within its quota again, or 0 if it is within it
      */
     long use(double amount, double rate, long nowNanos) {
         used.add(amount);
@@ -51,7 +52,7 @@ final class QuotaMeter {
         return wait;
     }
 
-    /** How long the client has to be quiet; 0 when it is within its quota. */
+    /** Returns the throttle time, or 0 if the client is within its quota. */
     long exceededNanos(long nowNanos) {
         return waitOf(allowedAtNanos.get() - nowNanos);
     }
@@ -64,7 +65,7 @@ final class QuotaMeter {
         return allowedAtNanos.get() - nowNanos <= -windowNanos;
     }
 
-    /** What was used since the meter was made. */
+    /** Returns the total usage since the meter was created. */
     double used() {
         return used.sum();
     }
@@ -73,7 +74,7 @@ final class QuotaMeter {
         return part;
     }
 
-    /** From now on this node has another part of the quota. */
+    /** Sets this broker's fraction of the quota. */
     void resize(double newPart, long nowNanos) {
         double factor = part / newPart;
         if (factor != 1) {
@@ -85,7 +86,7 @@ final class QuotaMeter {
         }
     }
 
-    /** What was used since the last call; more than anybody may when the client had to wait. */
+    /** Returns the usage since the last call, or a value above any quota if the client was throttled. */
     double takeUsed(long nowNanos) {
         boolean wantsMore = strained || exceededNanos(nowNanos) > 0;
         strained = false;

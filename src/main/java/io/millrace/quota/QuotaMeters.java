@@ -17,14 +17,14 @@ import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 
 /**
- * What clients have used of their quotas on this node. Thread-safe: every meter is, and they are in a concurrent map. Whoever was quiet
- * for a window has no meter, so that the map is as large as the number of clients that are busy.
+ * Tracks the quota usage of clients on this broker. Thread-safe: the meters are thread-safe and held in a concurrent
+ * map. A client that has been idle for a window has no meter, so the map's size follows the number of active clients.
  *
- * <p>The meters take at most a 32nd of the heap. Beyond that, meters are forgotten: first those of clients that are within their
- * quota, then those with long names, then all. A forgotten client starts with a full window, as it would under a new client ID.
+ * <p>The meters take at most 1/32 of the heap. Beyond that they are evicted: first those of clients within their quota,
+ * then those with long names, then all. An evicted client starts with a full window, as it would under a new client ID.
  */
 public final class QuotaMeters {
-    /** How many meters there may be before those of quiet clients are looked for. */
+    /** The number of meters above which idle ones are swept. */
     private static final int MANY = 1_000;
 
     private static final double MS_A_SECOND = 1_000;
@@ -47,10 +47,10 @@ public final class QuotaMeters {
     private volatile ToDoubleFunction<Share> parts = share -> 1;
 
     /**
-     * Nobody has used anything.
+     * Starts with no recorded usage.
      *
-     * @param quotas that are set now
-     * @param windowMs how much a client that was quiet may use at once: what its quota allows for in this time
+     * @param quotas supplies the current quotas
+     * @param windowMs the burst allowance: an idle client may use this much time's worth of its quota at once
      */
     public QuotaMeters(Supplier<ClientQuotas> quotas, long windowMs, Clock clock) {
         this(quotas, windowMs, Runtime.getRuntime().maxMemory() / HEAP_DIVISOR, clock);
@@ -64,25 +64,25 @@ public final class QuotaMeters {
     }
 
     /**
-     * A client that is beyond a quota. Immutable.
+     * A client that exceeds a quota. Immutable.
      *
-     * @param waitMs how long it has to be quiet until it is within its quota again
+     * @param waitMs the time until the client is within its quota again
      */
     public record Throttled(Share share, double rate, long waitMs) {}
 
     /**
-     * What a client has used of a quota on this node, since it was last quiet for long.
+     * A client's usage of a quota on this broker since its last long idle period.
      *
-     * @param total bytes, partitions or percents of a second, as its quota is in
+     * @param total in the quota's unit: bytes, partitions or percent of a second
      */
     public record Use(Limit limit, double total, long waitMs) {}
 
-    /** The quotas that are set now; the same object until they change. */
+    /** Returns the current quotas. The instance stays the same until they change. */
     public ClientQuotas quotas() {
         return quotas.get();
     }
 
-    /** The most that a client may use at once. */
+    /** Returns the maximum burst size. */
     public long most(Limit limit) {
         QuotaMeter meter = meters.get(limit.share());
         double part = meter == null ? partOf(limit.share()) : meter.part();
@@ -90,9 +90,9 @@ public final class QuotaMeters {
     }
 
     /**
-     * Counts what a client used.
+     * Records a client's usage.
      *
-     * @return milliseconds that it has to be quiet until it is within its quota again; 0 when it is
+     * @return the throttle time in milliseconds, or 0 if the client is within its quota
      */
     public long use(Limit limit, double amount) {
         long now = clock.nowNanos();
@@ -100,13 +100,16 @@ public final class QuotaMeters {
         return toMs(waits);
     }
 
-    /** Milliseconds that a client has to be quiet until it is within its quota again; 0 when it is. */
+    /** Returns the throttle time in milliseconds, or 0 if the client is within its quota. */
     public long waitMs(Limit limit) {
         long now = clock.nowNanos();
         return toMs(meter(limit.share(), now).exceededNanos(now));
     }
 
-    /** Counts what a client wants to use unless it is beyond its quota already; tells then how long that lasts. */
+    /**
+     * Records the requested usage, unless the client already exceeds its quota. In that case, returns the throttle
+     * time.
+     */
     public Optional<Long> refusedMs(Limit limit, double amount) {
         long now = clock.nowNanos();
         QuotaMeter meter = meter(limit.share(), now);
@@ -142,7 +145,7 @@ public final class QuotaMeters {
         return share.kind().isSharable() ? parts.applyAsDouble(share) : 1;
     }
 
-    /** From now on this node has these parts of the quotas; other nodes have the rest. */
+    /** Sets this broker's fraction of each quota. The other brokers have the rest. */
     void divide(ToDoubleFunction<Share> newParts) {
         parts = newParts;
         long now = clock.nowNanos();
@@ -150,9 +153,10 @@ public final class QuotaMeters {
     }
 
     /**
-     * What was used of the quotas that nodes share since the last call, as parts of them; infinite where a client had to wait.
+     * Returns the usage of each shared quota since the last call, as a fraction of the quota, or infinity if a client
+     * was throttled.
      *
-     * @param tookMs time since the last call
+     * @param tookMs the time since the last call
      */
     Map<Share, Double> takeUsed(long tookMs) {
         long now = clock.nowNanos();
@@ -168,7 +172,7 @@ public final class QuotaMeters {
         return used;
     }
 
-    /** Two at a time do no harm: a meter that is as good as new can be made again. */
+    /** Concurrent sweeps are harmless: an idle meter can be recreated. */
     private void sweep(long now) {
         boolean full = usedBytes.get() > maxBytes;
         forget((share, meter) -> meter.isAsNew(now));
@@ -195,7 +199,7 @@ public final class QuotaMeters {
         return meters.size();
     }
 
-    /** Clients that have to be quiet now, the one with the longest wait first. */
+    /** Returns the currently throttled clients, longest throttle time first. */
     public List<Throttled> throttled() {
         long now = clock.nowNanos();
         ClientQuotas set = quotas.get();
@@ -210,7 +214,7 @@ public final class QuotaMeters {
         return throttled;
     }
 
-    /** Every client that has used something of a quota lately. */
+    /** Returns the usage of all recently active clients. */
     public List<Use> uses() {
         long now = clock.nowNanos();
         ClientQuotas set = quotas.get();

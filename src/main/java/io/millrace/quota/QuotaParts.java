@@ -3,8 +3,8 @@ package io.millrace.quota;
 import java.util.Arrays;
 
 /**
- * Divides one quota among nodes: a tenth equally, so that nobody waits for a first part, and the rest by need. Who needs little gets it;
- * those who want more than there is get equally much. Stateless.
+ * Divides one quota among brokers. A tenth is split equally, so that no broker has to wait for its first allocation,
+ * and the rest by demand: small demands are met in full, and those that cannot be met get equal amounts. Stateless.
  */
 final class QuotaParts {
     private static final double EQUALLY = 0.1;
@@ -12,10 +12,10 @@ final class QuotaParts {
     private QuotaParts() {}
 
     /**
-     * The part of one node; those of all nodes are 1 together.
+     * Returns one broker's fraction. The fractions of all brokers sum to 1.
      *
-     * @param demands of all nodes, as parts of the quota
-     * @param index of the node among them
+     * @param demands the demands of all brokers, as fractions of the quota
+     * @param index the broker's index in {@code demands}
      */
     static double of(double[] demands, int index) {
         double base = EQUALLY / demands.length;

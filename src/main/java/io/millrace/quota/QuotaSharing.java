@@ -8,23 +8,24 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Has the nodes of a cluster share each quota. Every second a node tells the others what its clients need, and takes the part that follows
- * from what it heard. All reckon alike, so the parts are 1 together; a larger part is taken a turn late, when the others have given it up.
+ * Shares each quota across the brokers of a cluster. Every second, each broker reports its clients' demand to the
+ * others and derives its own fraction from their reports. All brokers use the same algorithm, so the fractions sum to
+ * 1. An increase takes effect one round late, after the others have reduced theirs.
  *
- * <p>Confined to one context. Invariant: nodes that are silent for a while need nothing, and are not counted.
+ * <p>Confined to one context. Invariant: a broker that has not reported for a while has no demand and is not counted.
  */
 public final class QuotaSharing {
     private static final long SILENT_MS = 4_000;
 
-    /** What a client uses may grow by so much until the next turn. */
+    /** The factor by which a client's usage may grow before the next round. */
     private static final double HEADROOM = 1.25;
 
-    /** How much of its need somebody keeps who used nothing in a turn: many come in bursts. */
+    /** The fraction of demand retained after an idle round, because many clients are bursty. */
     private static final double REMEMBERED = 0.7;
 
     private static final double NOTHING = 0.001;
 
-    /** More quotas than this are not told of; nodes have equal parts of the others. */
+    /** The maximum number of quotas in a report. Any others are split equally among the brokers. */
     private static final int MOST = 10_000;
 
     private final QuotaMeters meters;
@@ -42,16 +43,16 @@ public final class QuotaSharing {
         this.turnedMs = clock.monotonicMs();
     }
 
-    /** Another node says what its clients need, as parts of each quota. */
+    /** Records another broker's demand, as a fraction of each quota. */
     public void heard(int nodeId, Map<Share, Double> demands) {
         others.put(nodeId, new Heard(Map.copyOf(demands), clock.monotonicMs()));
     }
 
     /**
-     * Takes the parts that follow from what all nodes need.
+     * Runs one round: updates this broker's fractions from the demands of all brokers.
      *
-     * @param otherNodes those of the cluster that are not known to be gone
-     * @return what the clients of this node need, for the others
+     * @param otherNodes the other brokers that are not known to be down
+     * @return this broker's demand, to be sent to the others
      */
     public Map<Share, Double> turn(Set<Integer> otherNodes) {
         long nowMs = clock.monotonicMs();
@@ -99,7 +100,7 @@ public final class QuotaSharing {
         return Map.copyOf(needed);
     }
 
-    /** Every node has whole quotas again. */
+    /** Stops sharing, so that each broker enforces the whole quota again. */
     public void end() {
         others.clear();
         own = Map.of();

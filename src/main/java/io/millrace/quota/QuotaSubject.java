@@ -2,7 +2,7 @@ package io.millrace.quota;
 
 import java.util.Optional;
 
-/** What a quota can be set for. */
+/** The entity type of a quota. */
 public enum QuotaSubject {
     USER("user"),
     CLIENT_ID("client-id"),
@@ -14,12 +14,12 @@ public enum QuotaSubject {
         this.word = word;
     }
 
-    /** Kafka's name of it. */
+    /** Returns Kafka's name for this entity type. */
     public String word() {
         return word;
     }
 
-    /** The subject that Kafka calls so. */
+    /** Returns the entity type with this Kafka name. */
     public static Optional<QuotaSubject> named(String word) {
         for (QuotaSubject subject : values()) {
             if (subject.word.equals(word)) {

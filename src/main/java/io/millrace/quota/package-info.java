@@ -1,6 +1,6 @@
 /**
- * Quotas of clients: what is set for whom, which of them holds for a client, and what of it is used. Names and precedence are those of
- * Kafka. May use common.
+ * Client quotas: their configuration, resolution for a client, and usage tracking. Names and precedence follow Kafka.
+ * May use common.
  */
 @NullMarked
 package io.millrace.quota;
