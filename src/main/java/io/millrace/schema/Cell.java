@@ -1,41 +1,41 @@
 package io.millrace.schema;
 
 /**
- * Where the value of a {@link Shape} goes. Each cell that a record reaches is filled once, in any order among its neighbours; the fields of
- * what is {@linkplain #nothing missing} are not reached.
+ * The sink for a value of a {@link Shape}. Each cell that a record reaches is written once, in any order among its
+ * siblings. The fields of a {@linkplain #nothing null} value are not written.
  *
- * <p>{@code level} is Parquet's repetition level: 0 for a record, and for the first element of a list what the list itself was given. The
- * further elements have {@link #elementLevel}.
+ * <p>{@code level} is Parquet's repetition level. It is 0 for a record. The first element of a list inherits the list's
+ * level, and later elements use {@link #elementLevel}.
  */
 public interface Cell {
-    /** There is no value. */
+    /** Writes a null. */
     void nothing(int level);
 
     void put(int level, boolean value);
 
-    /** Whole numbers, and times as {@link Shape.Plain} counts them. */
+    /** Writes an integer, or a date or timestamp in the unit that {@link Shape.Plain} specifies. */
     void put(int level, long value);
 
     void put(int level, double value);
 
-    /** Text, bytes, and decimals as a number in two's complement, the highest byte first. The array is not kept. */
+    /** Writes a string, a binary value, or a decimal in big-endian two's complement. The array is not retained. */
     void put(int level, byte[] value);
 
-    /** There are fields, which follow. */
+    /** Starts a non-null struct, whose fields follow. */
     void fields(int level);
 
-    /** The cell of a field, by its place in {@link Shape.Fields}. */
+    /** Returns the cell of a field, by its index in {@link Shape.Fields}. */
     Cell field(int index);
 
-    /** There is a list or a map, without anything in it. */
+    /** Writes an empty list or map. */
     void empty(int level);
 
-    /** For the elements of a list, or for the values of a map. */
+    /** Returns the cell for a list's elements or a map's values. */
     Cell element();
 
-    /** For the keys of a map. */
+    /** Returns the cell for a map's keys. */
     Cell key();
 
-    /** The level of all elements but the first. */
+    /** Returns the repetition level of all elements but the first. */
     int elementLevel();
 }

@@ -1,14 +1,14 @@
 package io.millrace.schema;
 
 /**
- * How far a schema may be spread out into columns. A few lines can describe millions of them, or some without an end, by types that are made
- * of each other. Confined to one look at a schema.
+ * Limits how far a schema is expanded into columns. Nested or recursive types let a short schema describe millions of
+ * columns, or infinitely many. Confined to one traversal of a schema.
  */
 public final class ColumnBudget {
-    /** Columns of one schema, with their parts. */
+    /** The maximum number of columns per schema, including nested ones. */
     public static final int MAX_COLUMNS = 5_000;
 
-    /** Records, lists and maps within each other; what is further down is JSON in a column of text. */
+    /** The maximum nesting depth of records, lists and maps. Deeper values are stored as JSON in a string column. */
     public static final int MAX_DEPTH = 16;
 
     private int count;

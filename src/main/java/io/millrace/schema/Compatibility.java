@@ -3,16 +3,16 @@ package io.millrace.schema;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Whether a schema may become the next version of a subject. Stateless. */
+/** Checks whether a schema is compatible with the earlier versions of a subject. Stateless. */
 public final class Compatibility {
     private Compatibility() {}
 
     /**
-     * What forbids it, in sentences that name the version and the path; none when nothing does. It ends with the newest version that
-     * does not go with the candidate: one is enough to refuse it.
+     * Returns the incompatibilities, each naming the version and the path, or an empty list if there are none. Checks
+     * the newest version first and stops at the first incompatible one.
      *
-     * @param earlier the versions that count, oldest first; unless the level is {@linkplain CompatibilityLevel#transitive transitive},
-     *     only the last of them is looked at
+     * @param earlier the versions to check against, oldest first; only the last is checked unless the level is
+     *     {@linkplain CompatibilityLevel#transitive transitive}
      */
     public static List<String> problems(
             CompatibilityLevel level, ParsedSchema candidate, List<EarlierVersion> earlier) {

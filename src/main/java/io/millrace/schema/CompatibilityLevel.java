@@ -4,20 +4,20 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Which earlier versions a new one must go with, and in which direction. */
+/** Determines which earlier versions a new schema must be compatible with, and in which direction. */
 public enum CompatibilityLevel {
     NONE(false, false, false),
-    /** The new version reads what was written with the latest one. */
+    /** The new schema can read data written with the latest version. */
     BACKWARD(true, false, false),
-    /** As BACKWARD, for all versions. */
+    /** Like BACKWARD, but against all versions. */
     BACKWARD_TRANSITIVE(true, false, true),
-    /** The latest version reads what is written with the new one. */
+    /** The latest version can read data written with the new schema. */
     FORWARD(false, true, false),
-    /** As FORWARD, for all versions. */
+    /** Like FORWARD, but against all versions. */
     FORWARD_TRANSITIVE(false, true, true),
-    /** Both of BACKWARD and FORWARD. */
+    /** Both BACKWARD and FORWARD. */
     FULL(true, true, false),
-    /** As FULL, for all versions. */
+    /** Like FULL, but against all versions. */
     FULL_TRANSITIVE(true, true, true);
 
     private final boolean backward;
@@ -38,12 +38,12 @@ public enum CompatibilityLevel {
         return forward;
     }
 
-    /** Whether all earlier versions count, not only the latest. */
+    /** Returns whether all earlier versions are checked, not only the latest. */
     public boolean transitive() {
         return transitive;
     }
 
-    /** The level of this name, in any letter case. */
+    /** Returns the level with this name, ignoring case. */
     public static Optional<CompatibilityLevel> named(String name) {
         String wanted = name.strip().toUpperCase(Locale.ROOT);
         return Arrays.stream(values())

@@ -1,4 +1,4 @@
 package io.millrace.schema;
 
-/** A version that a subject has already. */
+/** An existing version of a subject. */
 public record EarlierVersion(int version, ParsedSchema schema) {}

@@ -4,10 +4,11 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A key or a value that says which schema it was written with. A view of the record's buffers, which nobody moves.
+ * A key or value together with its schema identifier. A view of the record's buffers, which must not be repositioned.
  *
- * @param tag the schema
- * @param headerIndexes Protobuf's way to the message, where the tag is in a header; otherwise it is the begin of the payload
- * @param payload what stands behind the tag, or all of it where the tag is in a header
+ * @param tag the schema ID or GUID
+ * @param headerIndexes the Protobuf message indexes if the tag is in a header; otherwise they are at the start of the
+ *     payload
+ * @param payload the bytes after the tag, or all bytes if the tag is in a header
  */
 public record FramedPayload(SchemaTag tag, @Nullable ByteBuffer headerIndexes, ByteBuffer payload) {}

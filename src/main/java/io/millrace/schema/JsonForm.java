@@ -1,12 +1,15 @@
 package io.millrace.schema;
 
-/** How values without a counterpart in JSON are written. Protobuf and JSON Schema know one form only. */
+/** How values without a native JSON representation are rendered. JSON Schema has only one form. */
 public enum JsonForm {
     /**
-     * For people and for filters: values of unions without the name of their type, decimals as numbers, dates, times and UUIDs as ISO
-     * writes them.
+     * For display and filters: union values without their type name, decimals as numbers, and dates, times and UUIDs in
+     * ISO format.
      */
     PLAIN,
-    /** Avro's own encoding, which REST proxies speak: values of unions as {@code {"type": value}}, logical types as what they are stored in. */
+    /**
+     * The format's standard JSON encoding, as used by REST proxies. In Avro, union values are {@code {"type": value}}
+     * and logical types appear as their underlying type.
+     */
     TYPED
 }

@@ -8,12 +8,12 @@ import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import java.io.IOException;
 import java.io.Writer;
 
-/** A JSON text that grows up to a bound, in length and in depth, so that a few bytes of a record cannot fill the memory. Confined to its user. */
+/** A JSON output buffer with length and depth limits, so that a small record cannot exhaust memory. Not thread-safe. */
 public final class JsonText {
-    /** Characters of one decoded key or value. */
+    /** The maximum length of a decoded key or value. */
     public static final int MAX_CHARS = 8 << 20;
 
-    /** Objects and lists within each other, in what is written and in what is read. */
+    /** The maximum nesting depth of objects and arrays, for both writing and reading. */
     public static final int MAX_DEPTH = 300;
 
     private static final JsonFactory FACTORY = new JsonFactoryBuilder()
@@ -29,12 +29,14 @@ public final class JsonText {
         generator = FACTORY.createGenerator(chars).enable(JsonGenerator.Feature.WRITE_BIGDECIMAL_AS_PLAIN);
     }
 
-    /** Writes the values; it throws an IOException with a sentence when a bound is reached. */
+    /**
+     * Returns the generator, which throws an {@link IOException} with a user-facing message when a limit is reached.
+     */
     public JsonGenerator generator() {
         return generator;
     }
 
-    /** The text, once the value is complete. */
+    /** Finishes the value and returns the text. */
     public String complete() throws IOException {
         generator.close();
         return chars.text.toString();

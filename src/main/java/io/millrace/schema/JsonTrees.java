@@ -10,7 +10,7 @@ import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.millrace.common.text.JsonWords;
 
-/** JSON that people and clients hand in, as trees: numbers keep all their digits, depth is bounded. Stateless. */
+/** Parses user-supplied JSON into trees. Numbers keep their full precision, and the depth is limited. Stateless. */
 public final class JsonTrees {
     private static final JsonMapper MAPPER = JsonMapper.builder(new com.fasterxml.jackson.core.JsonFactoryBuilder()
                     .streamReadConstraints(StreamReadConstraints.builder()
@@ -25,8 +25,8 @@ public final class JsonTrees {
             .build();
 
     /**
-     * Files of schemas begin with a licence in some projects, and some have a field twice, of which the last one counts everywhere. What
-     * other registries have taken must be readable here.
+     * Accepts comments, because some schema files start with a license header, and duplicate fields, of which the last
+     * one wins. Schemas that other registries accept must be readable here.
      */
     private static final JsonMapper FOR_SCHEMAS = MAPPER.rebuild()
             .enable(JsonReadFeature.ALLOW_JAVA_COMMENTS)
@@ -37,12 +37,12 @@ public final class JsonTrees {
 
     private JsonTrees() {}
 
-    /** The one value that a text consists of; what is wrong with it says line and column. */
+    /** Parses a single JSON value. Error messages include the line and column. */
     public static JsonNode parse(String text) throws MisfitException {
         return parse(text, MAPPER);
     }
 
-    /** The same for the text of a schema, which may have comments as Java has them. */
+    /** Parses the text of a schema, which may contain Java-style comments. */
     public static JsonNode parseSchema(String text) throws MisfitException {
         return parse(text, FOR_SCHEMAS);
     }
@@ -64,7 +64,7 @@ public final class JsonTrees {
         }
     }
 
-    /** What a person would call this value: text, a number, an object and so on. */
+    /** Describes a value for an error message, such as "the number 5" or "an object". */
     public static String kind(JsonNode value) {
         return switch (value.getNodeType()) {
             case STRING -> "the string \"" + shortened(value.textValue()) + "\"";

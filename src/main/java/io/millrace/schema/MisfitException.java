@@ -1,8 +1,8 @@
 package io.millrace.schema;
 
 /**
- * A value that does not fit a schema, on its way up to whoever began with the whole: each list and each field that it passes adds itself
- * to the path. It never leaves the formats, which make a refusal of it.
+ * Thrown when a value does not match its schema, or when a schema is invalid. Each enclosing list and field prepends
+ * itself to the path as the exception propagates. Parsing, encoding and decoding convert it to an error result.
  */
 public final class MisfitException extends Exception {
     private final String problem;
@@ -12,7 +12,7 @@ public final class MisfitException extends Exception {
         this(problem, "");
     }
 
-    /** For a moment that columns have no number for. */
+    /** Creates the exception for a timestamp that is out of range for a column. */
     public static MisfitException ofMoment() {
         return new MisfitException(
                 "the timestamp is more than 292,000 years from 1970, which is out of range for a 64-bit"
@@ -30,18 +30,18 @@ public final class MisfitException extends Exception {
         return path.isEmpty() ? problem : "at " + path + ": " + problem;
     }
 
-    /** The same, seen from the record that has the value in this field. */
+    /** Returns this exception with the field name prepended to its path. */
     public MisfitException inField(String name) {
         String rest = path.isEmpty() || path.startsWith("[") ? path : "." + path;
         return new MisfitException(problem, name + rest);
     }
 
-    /** The same, seen from the list that has the value in this place. */
+    /** Returns this exception with the list index prepended to its path. */
     public MisfitException atIndex(int index) {
         return inField("[" + index + "]");
     }
 
-    /** How many fields and places lead to the value: the deeper it is, the more of the whole did fit. */
+    /** Returns the length of the path. A longer path means that more of the value matched. */
     public int depth() {
         return path.isEmpty()
                 ? 0

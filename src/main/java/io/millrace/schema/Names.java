@@ -2,7 +2,7 @@ package io.millrace.schema;
 
 import java.util.List;
 
-/** Lists of names in sentences, of a length that people read. Stateless. */
+/** Formats lists of names for messages, truncated to a readable length. Stateless. */
 public final class Names {
     private static final int MOST = 12;
 

@@ -5,49 +5,55 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A schema that was understood. Immutable, and safe for many threads.
+ * A parsed schema. Immutable and thread-safe.
  *
  * <ol>
- *   <li>What it is asked never throws for what a person or a record brought: it refuses with a sentence.
- *   <li>Time and memory of each call are bounded by the sizes of the schema and of what is handed in.
+ * <li>Invalid user input or record data never causes an unchecked exception. It is reported with a user-facing message.
+ * <li>The time and memory of each call are bounded by the sizes of the schema and the input.
  * </ol>
  */
 public interface ParsedSchema {
     SchemaType type();
 
-    /** The text that decides whether two schemas are the same, and that is stored and handed out. Parsing it gives this schema again. */
+    /**
+     * Returns the canonical text, which defines schema identity and is what the registry stores and serves. Parsing it
+     * yields this schema again.
+     */
     String canonical();
 
-    /** The same schema without differences that mean nothing, such as the order of properties; for {@code normalize=true}. */
+    /** Returns the schema without insignificant differences such as property order, for {@code normalize=true}. */
     ParsedSchema normalized();
 
-    /** What it was parsed with, in that order. */
+    /** Returns the references that it was parsed with, in their original order. */
     List<SchemaReference> references();
 
-    /** The full name of the record or message that it describes, when it has one. */
+    /** Returns the fully qualified name of its record or message, if it has one. */
     Optional<String> name();
 
     /**
-     * The text in another form that clients may ask for: {@code resolved} has references put in (Avro), {@code serialized} is a
-     * FileDescriptorProto in Base64 (Protobuf). {@link #canonical} for any other.
+     * Returns the text in a format that clients can request: {@code resolved} inlines references (Avro), and {@code
+     * serialized} is a Base64 FileDescriptorProto (Protobuf). Any other format returns {@link #canonical}.
      */
     String formatted(String format);
 
     /**
-     * What keeps this schema from reading what was written with another one: sentences that name the path, none when it reads
-     * everything. They are bounded in number.
+     * Returns the reasons why this schema cannot read data written with {@code writer}, each naming a path. The list is
+     * bounded, and empty if the schemas are compatible.
      */
     List<String> problemsReading(ParsedSchema writer);
 
-    /** The JSON text of a key or a value that was written with this schema. */
+    /** Decodes a key or value that was written with this schema to JSON. */
     Outcome<String> decode(FramedPayload payload, JsonForm form);
 
-    /** How records like this one become rows of a table; it throws a sentence when the payload does not say what it is. */
+    /**
+     * Returns the format that converts payloads like this one to table rows. Throws if the payload's type cannot be
+     * determined.
+     */
     RowFormat rows(FramedPayload payload) throws MisfitException;
 
     /**
-     * The bytes of a JSON value, as they stand behind the schema's id ({@link WireFormat#withId}); a refusal says what does not fit, and
-     * where.
+     * Encodes a JSON value to the bytes that follow the schema ID ({@link WireFormat#withId}). An error says what does
+     * not match, and where.
      */
     Outcome<byte[]> encode(String json, JsonForm form);
 }

@@ -2,12 +2,12 @@ package io.millrace.schema;
 
 import java.util.Optional;
 
-/** Finds the text behind a reference. It is asked while a schema is parsed, so it must know the answer at once. */
+/** Resolves schema references. It is called during parsing, so it must return immediately. */
 @FunctionalInterface
 public interface ReferenceLookup {
-    /** For schemas that must do without references. */
+    /** A lookup that resolves no references. */
     ReferenceLookup NONE = reference -> Optional.empty();
 
-    /** The schema with references of its own; empty when there is none of this subject and version. */
+    /** Returns the referenced schema with its own references, or empty if the subject and version do not exist. */
     Optional<SchemaText> find(SchemaReference reference);
 }

@@ -5,7 +5,7 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Finds everything that a schema refers to, directly or through others. Confined to one parse. */
+/** Collects the transitive references of a schema. Confined to one parse. */
 public final class ReferencedSchemas {
     private static final int MAX_SCHEMAS = 1_000;
     private static final int MAX_DEPTH = 100;
@@ -20,7 +20,7 @@ public final class ReferencedSchemas {
         this.lookup = lookup;
     }
 
-    /** The schemas by the names that they are referred to with, each behind those that it needs itself. */
+    /** Returns the referenced schemas by reference name, each after its own dependencies. */
     public static Map<String, SchemaText> of(SchemaText schema, ReferenceLookup lookup) throws MisfitException {
         ReferencedSchemas all = new ReferencedSchemas(lookup);
         all.collect(schema);

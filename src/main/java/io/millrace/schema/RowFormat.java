@@ -1,14 +1,15 @@
 package io.millrace.schema;
 
-/** How records of one type are taken apart into columns. Two are equal when they do the same. Safe for many threads. */
+/** Converts records of one type to columns. Equal instances behave identically. Thread-safe. */
 public interface RowFormat {
-    /** What the records look like; it throws a sentence when no table can have such columns, after a bounded time. */
+    /** Returns the shape of the records, in bounded time. Throws if it cannot be represented as a table. */
     Shape shape() throws MisfitException;
 
     /**
-     * Hands over one record. When it throws, the bytes are not what the schema describes, and some cells were filled.
+     * Writes one record to the cell. Throws if the bytes do not match the schema, in which case some cells may already
+     * be written.
      *
-     * @param cell of the {@link #shape}
+     * @param cell the cell for the {@link #shape}
      */
     void read(FramedPayload payload, Cell cell) throws MisfitException;
 }

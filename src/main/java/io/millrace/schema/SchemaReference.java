@@ -3,17 +3,18 @@ package io.millrace.schema;
 import java.util.Comparator;
 
 /**
- * Another schema that one is built on. Immutable.
+ * A reference to another schema. Immutable.
  *
- * @param name what the schema calls it: a full name in Avro, the path of an import in Protobuf, an address of {@code $ref} in JSON
- * @param subject where it is registered
- * @param version the version there
+ * @param name the name that the referencing schema uses: a full name in Avro, an import path in Protobuf, a {@code
+ *     $ref} URI in JSON Schema
+ * @param subject the subject of the referenced schema
+ * @param version its version within that subject
  */
 public record SchemaReference(String name, String subject, int version) {
-    /** In a reference that somebody sends, the latest version there is. */
+    /** Selects the latest version, in a reference that a client sends. */
     public static final int LATEST = -1;
 
-    /** The order in normalized schemas. */
+    /** The order of references in normalized schemas. */
     public static final Comparator<SchemaReference> ORDER =
             Comparator.comparing(SchemaReference::subject).thenComparingInt(SchemaReference::version);
 }

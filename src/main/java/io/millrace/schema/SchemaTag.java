@@ -2,9 +2,9 @@ package io.millrace.schema;
 
 import java.util.UUID;
 
-/** How a record names the schema of its key or value. */
+/** Identifies the schema of a record's key or value. */
 public sealed interface SchemaTag {
-    /** By the number that its registry gave. */
+    /** A schema ID, assigned by the registry. */
     record Id(int id) implements SchemaTag {
         @Override
         public String toString() {
@@ -12,7 +12,7 @@ public sealed interface SchemaTag {
         }
     }
 
-    /** By what is the same in each registry. */
+    /** A schema GUID, which is the same in every registry. */
     record Guid(UUID guid) implements SchemaTag {
         @Override
         public String toString() {

@@ -2,52 +2,53 @@ package io.millrace.schema;
 
 import java.util.List;
 
-/** What values look like as columns of a table, whatever format describes them. Any of them may be missing. Immutable. */
+/** The structure of values as table columns, independent of the schema format. Every value is nullable. Immutable. */
 public sealed interface Shape {
-    /** Values without parts; {@link Cell} says how each is handed over. */
+    /** The primitive types. {@link Cell} defines how each is written. */
     enum Plain implements Shape {
         BOOLEAN,
         INT,
         LONG,
         FLOAT,
         DOUBLE,
-        /** UTF-8, also of what has no type of its own among columns: enums, times of the day, UUIDs, JSON. */
+        /** UTF-8 text. Also used for values without a column type of their own: enums, times of day, UUIDs and JSON. */
         TEXT,
         BYTES,
-        /** Days since 1970. */
+        /** Days since the epoch. */
         DATE,
-        /** Microseconds since 1970 in UTC. */
+        /** Microseconds since the epoch, in UTC. */
         INSTANT,
-        /** Microseconds since 1970 on the clocks of wherever it was. */
+        /** Microseconds since the epoch, in an unspecified local time zone. */
         LOCAL_TIME
     }
 
     /**
-     * A number with a fixed count of digits behind the point.
+     * A fixed-point decimal.
      *
-     * @param precision all digits
-     * @param scale those behind the point
+     * @param precision the total number of digits
+     * @param scale the number of digits after the decimal point
      */
     record Decimal(int precision, int scale) implements Shape {}
 
-    /** Named values; there is at least one. */
+    /** A struct with at least one field. */
     record Fields(List<Field> fields) implements Shape {
         public Fields {
             fields = List.copyOf(fields);
         }
     }
 
-    /** Any number of values of one shape. */
+    /** A list of values of one shape. */
     record Elements(Shape element) implements Shape {}
 
-    /** Values by their keys, which are never missing. */
+    /** A map, whose keys are never null. */
     record Entries(Shape key, Shape value) implements Shape {}
 
     /**
-     * One of several values.
+     * A field of a struct.
      *
-     * @param number what stays the same when the field is renamed, such as {@code 3 of shop.Order}; empty where only names count
-     * @param aliases names that it had before
+     * @param number an identifier that survives renames, such as {@code 3 of shop.Order}; empty if fields are matched
+     *     only by name
+     * @param aliases its former names
      */
     record Field(String name, String number, List<String> aliases, Shape shape) {
         public Field {

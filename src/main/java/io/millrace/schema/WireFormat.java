@@ -6,14 +6,14 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How serializers say which schema a key or a value was written with: byte 0 and the id in four bytes in front of it, or byte 1 and a
- * GUID in a header. Stateless.
+ * The Confluent wire format, by which serializers identify the schema of a key or value: either a prefix of magic byte
+ * 0 and a four-byte schema ID, or a header with magic byte 1 and a GUID. Stateless.
  */
 public final class WireFormat {
-    /** Header of a record for the schema of its key. */
+    /** The record header that identifies the key's schema. */
     public static final String KEY_HEADER = "__key_schema_id";
 
-    /** Header of a record for the schema of its value. */
+    /** The record header that identifies the value's schema. */
     public static final String VALUE_HEADER = "__value_schema_id";
 
     private static final byte ID = 0;
@@ -21,16 +21,17 @@ public final class WireFormat {
     private static final int ID_BYTES = 1 + Integer.BYTES;
     private static final int GUID_BYTES = 1 + 2 * Long.BYTES;
 
-    /** Protobuf's way to the first message of a file. */
+    /** The Protobuf message indexes of the first message in a file. */
     private static final byte[] FIRST_MESSAGE = {0};
 
     private WireFormat() {}
 
     /**
-     * The payload without what names its schema; empty when nothing does. Bytes that begin with 0 need not be from a serializer: only a
-     * registry knows whether there is such an id.
+     * Splits a payload into its schema identifier and its data, or returns empty if it has no identifier. A leading 0
+     * byte does not prove that a serializer wrote it; only the registry knows whether the ID exists.
      *
-     * @param header the value of {@link #KEY_HEADER} or {@link #VALUE_HEADER}, which goes before what stands in the payload
+     * @param header the value of {@link #KEY_HEADER} or {@link #VALUE_HEADER}, which takes precedence over a payload
+     *     prefix
      */
     public static Optional<FramedPayload> read(@Nullable ByteBuffer payload, @Nullable ByteBuffer header) {
         if (payload == null) {
@@ -43,14 +44,17 @@ public final class WireFormat {
         return tag(payload).map(tag -> new FramedPayload(tag, null, behind(payload, tag)));
     }
 
-    /** A payload that names no schema, as if it had been written with that of a tag: with the first message of a Protobuf file. */
+    /**
+     * Frames a payload without a schema identifier as if it were written with the given schema. For Protobuf, the first
+     * message is assumed.
+     */
     public static FramedPayload whole(SchemaTag tag, ByteBuffer payload) {
         return new FramedPayload(tag, ByteBuffer.wrap(FIRST_MESSAGE), payload);
     }
 
     /**
-     * Whether a payload that seems to name a schema is as likely a plain integer of eight bytes: seconds since 1970 begin with the id of a
-     * schema around 100. Who cannot read it by that schema takes it for a number.
+     * Returns whether a payload that appears to have a schema ID could equally be a plain 8-byte integer. For example,
+     * epoch seconds look like a schema ID of about 100. Callers treat it as a number if that schema cannot decode it.
      */
     public static boolean mayBeNumber(@Nullable ByteBuffer payload, FramedPayload framed) {
         return payload != null
@@ -76,7 +80,7 @@ public final class WireFormat {
         return bytes.slice(bytes.position() + tagBytes, bytes.remaining() - tagBytes);
     }
 
-    /** What {@link ParsedSchema#encode} gave, with the id in front of it. */
+    /** Prefixes the output of {@link ParsedSchema#encode} with the magic byte and the schema ID. */
     public static byte[] withId(int id, byte[] encoded) {
         return ByteBuffer.allocate(ID_BYTES + encoded.length)
                 .put(ID)

@@ -1,7 +1,7 @@
 /**
- * What a schema is, whatever it is written in: its text, its name, which earlier ones it goes with, and how bytes of records become
- * JSON and the other way round. Here are the types that all formats share; {@code format} finds the right one. Pure: no log, no
- * network, no HTTP; whoever keeps schemas hands them in. May use common.
+ * The format-independent schema model: a schema's text and name, its compatibility with earlier versions, and the
+ * conversion of payloads to and from JSON. This package has the types that all formats share, and {@code format}
+ * selects the implementation. Pure: it uses no log, network or HTTP, and callers supply the schemas. May use common.
  */
 @NullMarked
 package io.millrace.schema;

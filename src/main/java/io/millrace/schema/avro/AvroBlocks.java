@@ -4,12 +4,12 @@ import io.millrace.schema.Cell;
 import io.millrace.schema.MisfitException;
 
 /**
- * Reads lists and maps, which come in blocks.
+ * Reads Avro arrays and maps, which are encoded in blocks.
  *
- * @param hasKeys whether there is a text in front of each value
+ * @param hasKeys whether each value is preceded by a string key
  */
 record AvroBlocks(AvroPart.Reader value, boolean hasKeys) implements AvroPart.Reader {
-    /** Elements that take no bytes: nothing else bounds how many a few bytes claim. */
+    /** Limits zero-length elements, whose count the input size does not bound. */
     private static final int MAX_EMPTY_ELEMENTS = 10_000;
 
     @Override

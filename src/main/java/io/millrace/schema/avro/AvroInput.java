@@ -4,7 +4,9 @@ import io.millrace.schema.MisfitException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
-/** The bytes of a value in Avro's binary encoding, read in their order. Lengths are held against what is there. Confined to one decoding. */
+/**
+ * Reads a value in Avro's binary encoding. Lengths are validated against the remaining input. Confined to one decoding.
+ */
 final class AvroInput {
     private static final int MAX_VARINT_BYTES = 10;
 
@@ -34,7 +36,7 @@ final class AvroInput {
         return (int) value;
     }
 
-    /** A variable-length number, the sign in its lowest bit. */
+    /** Reads a zigzag varint. */
     long readLong() throws MisfitException {
         long value = 0;
         for (int index = 0; index < MAX_VARINT_BYTES; index++) {
@@ -47,7 +49,10 @@ final class AvroInput {
         throw new MisfitException("a varint is longer than " + MAX_VARINT_BYTES + " bytes");
     }
 
-    /** How many elements a list or a map has next; a negative size has the block's length in bytes behind it. */
+    /**
+     * Reads the element count of the next array or map block. A negative count is followed by the block's size in
+     * bytes.
+     */
     long readBlockSize() throws MisfitException {
         long size = readLong();
         if (size >= 0) {
@@ -65,7 +70,7 @@ final class AvroInput {
         return take(Double.BYTES).getDouble(bytes.position() - Double.BYTES);
     }
 
-    /** Bytes with their length in front. */
+    /** Reads length-prefixed bytes. */
     byte[] readBytes() throws MisfitException {
         long length = readLong();
         if (length < 0 || length > bytes.remaining()) {
@@ -81,7 +86,7 @@ final class AvroInput {
         return fixed;
     }
 
-    /** Moves on by a number of bytes. */
+    /** Advances by {@code count} bytes. */
     private ByteBuffer take(int count) throws MisfitException {
         if (count > bytes.remaining()) {
             throw new MisfitException("unexpected end of data");

@@ -13,20 +13,23 @@ import java.util.Optional;
 import org.apache.avro.Schema;
 
 /**
- * Turns JSON into Avro's binary encoding and says what does not fit. Fields that are missing take their default, or null where their
- * type allows it. Confined to one encoding.
+ * Converts JSON to Avro's binary encoding and reports mismatches. A missing field takes its default, or null if its
+ * type allows that. Confined to one encoding.
  *
- * <p>A value of a union is tried with each of its types, in their order, and may name its type as Avro's own JSON does. Both forms are
- * taken in both; which goes first where a value can be read either way is what {@link JsonForm} decides.
+ * <p>A union value is tried against each branch in order, or may name its branch as in Avro's JSON encoding. Both
+ * notations are always accepted. {@link JsonForm} decides which one wins if a value is ambiguous.
  */
 final class AvroJsonReader {
-    /** Values that are tried for all unions together; unions in unions would multiply. */
+    /** The total number of union branches to try. Nested unions would otherwise multiply the attempts. */
     private static final int MAX_TRIES = 200_000;
 
     private final AvroOutput output = new AvroOutput();
     private final JsonForm form;
 
-    /** Defaults of a schema have unions without names, and logical types as they are stored. */
+    /**
+     * Whether a default value is being written. Defaults use unnamed union values and the underlying form of logical
+     * types.
+     */
     private boolean inDefault;
 
     private int tries;
@@ -102,7 +105,7 @@ final class AvroJsonReader {
         return exact.longValue();
     }
 
-    /** JSON has no NaN and no infinity: they are text. */
+    /** JSON has no NaN or infinity, so they are given as strings. */
     private static double fraction(Schema schema, JsonNode value) throws MisfitException {
         if (value.isTextual()) {
             switch (value.textValue()) {
@@ -142,7 +145,7 @@ final class AvroJsonReader {
         if (value.isNumber()) {
             return LogicalValues.bytes(schema, value.decimalValue());
         }
-        // Fixed bytes have one character each: a UUID or a duration that is written out is longer.
+        // A raw fixed value has one character per byte. A formatted UUID or duration is longer.
         boolean isStored = stored()
                 && (schema.getType() != Schema.Type.FIXED || value.asText().length() == schema.getFixedSize());
         if (!value.isTextual() || isStored) {

@@ -9,9 +9,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import org.apache.avro.Schema;
 
-/** Turns one value in Avro's binary encoding into JSON, in one pass. Confined to one decoding. */
+/** Converts one value from Avro's binary encoding to JSON in a single pass. Confined to one decoding. */
 final class AvroJsonWriter {
-    /** Elements of lists that take no bytes: nothing else bounds how many a few bytes claim. */
+    /** Limits zero-length array elements, whose count the input size does not bound. */
     private static final int MAX_EMPTY_ELEMENTS = 10_000;
 
     private final AvroInput input;
@@ -57,7 +57,7 @@ final class AvroJsonWriter {
         }
     }
 
-    /** Bytes without a meaning are text with one character for each, as Avro's own JSON has them. */
+    /** Bytes without a logical type become a string with one character per byte, as in Avro's JSON encoding. */
     private void writeBytes(Schema schema, byte[] bytes) throws IOException, MisfitException {
         if (plain && schema.getLogicalType() != null) {
             Optional<BigDecimal> decimal = LogicalValues.decimal(schema, bytes);

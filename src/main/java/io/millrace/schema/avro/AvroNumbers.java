@@ -14,9 +14,12 @@ import java.util.Optional;
 import org.apache.avro.LogicalTypes;
 import org.apache.avro.Schema;
 
-/** Columns for numbers and bytes, which may stand for something else: days, moments, decimals. Stateless. */
+/**
+ * Maps Avro's integer and binary types to columns, including logical types such as dates, timestamps and decimals.
+ * Stateless.
+ */
 final class AvroNumbers {
-    /** Decimals with more digits have no type among columns. */
+    /** No column type holds decimals with a higher precision. */
     private static final int MAX_PRECISION = 38;
 
     private static final long MOST_DAYS = Long.MAX_VALUE / Duration.ofDays(1).toNanos() * 1_000;
@@ -43,7 +46,7 @@ final class AvroNumbers {
         };
     }
 
-    /** Engines count days in microseconds as well, and fail where that is not possible. */
+    /** Query engines convert dates to microseconds too, and fail if that overflows. */
     private static AvroPart date() {
         return new AvroPart(Plain.DATE, (input, cell, level) -> {
             long days = input.readInt();
@@ -54,7 +57,7 @@ final class AvroNumbers {
         });
     }
 
-    /** Moments in microseconds: those too far away for that do not fit, and what is finer is cut. */
+    /** Converts timestamps to microseconds. Out-of-range values are rejected, and finer precision is truncated. */
     private static AvroPart number(Plain shape, int times, int dividedBy) {
         if (shape == Plain.INT) {
             return new AvroPart(shape, (input, cell, level) -> cell.put(level, (long) input.readInt()));
@@ -81,7 +84,7 @@ final class AvroNumbers {
         if (schema.getLogicalType() instanceof LogicalTypes.Decimal decimal
                 && decimal.getPrecision() <= MAX_PRECISION) {
             BigInteger limit = BigInteger.TEN.pow(decimal.getPrecision());
-            int safeBytes = (limit.bitLength() - 1) / Byte.SIZE; // A number of so many bytes is below the limit.
+            int safeBytes = (limit.bitLength() - 1) / Byte.SIZE; // Any number of this many bytes is below the limit.
             return new AvroPart(new Shape.Decimal(decimal.getPrecision(), decimal.getScale()), (input, cell, level) -> {
                 byte[] unscaled = read(input, fixedBytes);
                 if (unscaled.length > safeBytes
@@ -111,7 +114,7 @@ final class AvroNumbers {
         return fixedBytes < 0 ? input.readBytes() : input.readFixed(fixedBytes);
     }
 
-    /** A value as JSON in a column of text. */
+    /** Maps a value to JSON in a string column. */
     static AvroPart json(Schema schema) {
         return new AvroPart(Plain.TEXT, (input, cell, level) -> {
             try {

@@ -2,7 +2,10 @@ package io.millrace.schema.avro;
 
 import java.util.Arrays;
 
-/** Values in Avro's binary encoding, which can be taken back when they turn out not to fit. Confined to one encoding. */
+/**
+ * Writes values in Avro's binary encoding, with rollback for values that turn out not to match. Confined to one
+ * encoding.
+ */
 final class AvroOutput {
     private byte[] bytes = new byte[128];
     private int size;
@@ -11,7 +14,7 @@ final class AvroOutput {
         return size;
     }
 
-    /** Forgets what was written behind this size. */
+    /** Discards everything written after the given size. */
     void truncateTo(int sizeExclusive) {
         size = sizeExclusive;
     }
@@ -36,7 +39,7 @@ final class AvroOutput {
         writeByte((int) rest);
     }
 
-    /** The lowest bytes of a number, the lowest first. */
+    /** Writes the lowest {@code count} bytes of a number in little-endian order. */
     void writeLittleEndian(long value, int count) {
         for (int index = 0; index < count; index++) {
             writeByte((int) (value >>> (8 * index)));

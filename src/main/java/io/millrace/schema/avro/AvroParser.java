@@ -14,17 +14,17 @@ import java.util.regex.Pattern;
 import org.apache.avro.NameValidator;
 import org.apache.avro.Schema;
 
-/** Makes schemas out of Avro's JSON. Stateless. */
+/** Parses Avro schemas. Stateless. */
 public final class AvroParser {
     private static final Pattern UNKNOWN = Pattern.compile("(?:unresolved\\.name\":\"|Undefined schema: )([\\w.$]+)");
 
     private AvroParser() {}
 
     /**
-     * The schema of a text.
+     * Parses a schema.
      *
-     * @param strict whether names and defaults must be as Avro wants them. Schemas that are registered already may be of a time when
-     *     nobody looked
+     * @param strict whether to validate names and defaults. Schemas that are already registered may predate that
+     *     validation
      */
     public static ParsedSchema parse(SchemaText text, ReferenceLookup lookup, boolean strict) throws MisfitException {
         List<String> referenced = ReferencedSchemas.of(text, lookup).values().stream()
@@ -44,7 +44,7 @@ public final class AvroParser {
         return new AvroSchema(parse(parser, text), known, references, referenced);
     }
 
-    /** Avro describes a name that nobody defines by the record that it puts in its place. */
+    /** Rewrites Avro's error for an undefined name, which prints the placeholder record that Avro substitutes. */
     private static String sentence(String message) {
         Matcher unknown = UNKNOWN.matcher(message);
         return unknown.find()
@@ -58,7 +58,7 @@ public final class AvroParser {
         String json = JsonTrees.parseSchema(text).toString();
         try {
             return parser.parse(json);
-        } catch (RuntimeException refused) { // Avro has many kinds of them for what people write.
+        } catch (RuntimeException refused) { // Avro throws many exception types for invalid input.
             throw new MisfitException(sentence(String.valueOf(refused.getMessage())));
         }
     }

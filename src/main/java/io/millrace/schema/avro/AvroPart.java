@@ -4,9 +4,9 @@ import io.millrace.schema.Cell;
 import io.millrace.schema.MisfitException;
 import io.millrace.schema.Shape;
 
-/** What a part of a schema is among columns, and how its values get there. Immutable. */
+/** The column shape of a part of an Avro schema, and the reader for its values. Immutable. */
 record AvroPart(Shape shape, Reader reader) {
-    /** Reads one value, whose bytes are next, into its cell. Stateless. */
+    /** Reads the next value from the input into its cell. Stateless. */
     @FunctionalInterface
     interface Reader {
         void read(AvroInput input, Cell cell, int level) throws MisfitException;

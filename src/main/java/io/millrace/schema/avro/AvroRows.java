@@ -8,11 +8,11 @@ import io.millrace.schema.Shape;
 import org.apache.avro.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** Takes records of an Avro schema apart into columns, in one pass over their bytes. */
+/** Converts Avro records to columns in a single pass over their bytes. */
 final class AvroRows implements RowFormat {
     private final Schema schema;
 
-    /** Made when it is needed; several threads may make the same. */
+    /** Initialized lazily. A race is benign, because all threads compute the same value. */
     private volatile @Nullable AvroPart root;
 
     AvroRows(Schema schema) {

@@ -8,7 +8,7 @@ import org.apache.avro.Schema;
 import org.apache.avro.SchemaCompatibility;
 import org.apache.avro.SchemaCompatibility.Incompatibility;
 
-/** Whether one schema reads what another one wrote: Apache Avro decides, and here is said what it found. Stateless. */
+/** Checks reader and writer schema compatibility with Apache Avro, and formats the incompatibilities. Stateless. */
 final class AvroRules {
     private static final int MOST_PROBLEMS = 20;
 

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import org.apache.avro.Schema;
 
-/** A schema in Avro. */
+/** A parsed Avro schema. */
 final class AvroSchema implements ParsedSchema {
     private final Schema schema;
     private final List<SchemaReference> references;
@@ -27,8 +27,8 @@ final class AvroSchema implements ParsedSchema {
     private final AvroRows rows;
 
     /**
-     * @param known the schemas that define what this one refers to
-     * @param referenced their texts
+     * @param known the parsed schemas that this one references
+     * @param referenced the texts of those schemas
      */
     AvroSchema(Schema schema, List<Schema> known, List<SchemaReference> references, List<String> referenced) {
         this.schema = schema;
@@ -38,8 +38,8 @@ final class AvroSchema implements ParsedSchema {
         this.rows = new AvroRows(schema);
     }
 
-    /** As Avro writes it, without what others define. */
-    @SuppressWarnings("deprecation") // There is no other way to leave definitions out.
+    /** Returns Avro's rendering of the schema, without the definitions of referenced schemas. */
+    @SuppressWarnings("deprecation") // No other API omits referenced definitions.
     private static String text(Schema schema, List<Schema> referenced) {
         return schema.toString(referenced, false);
     }

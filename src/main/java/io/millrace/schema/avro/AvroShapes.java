@@ -18,13 +18,13 @@ import java.util.Set;
 import org.apache.avro.Schema;
 
 /**
- * Finds the columns for a schema. Types that contain themselves, and what columns have no type for, become text. Confined to one look at a
- * schema.
+ * Maps an Avro schema to columns. Recursive types, and types without a matching column type, become strings. Confined
+ * to one traversal of a schema.
  */
 final class AvroShapes {
     private final ColumnBudget budget = new ColumnBudget();
 
-    /** The types around the one at hand. */
+    /** The types that enclose the current one. */
     private final Deque<Schema> path = new ArrayDeque<>();
 
     AvroPart part(Schema schema) throws MisfitException {
@@ -94,12 +94,12 @@ final class AvroShapes {
         return part;
     }
 
-    @SuppressWarnings("ReferenceEquality") // Equality of schemas looks at all of them.
+    @SuppressWarnings("ReferenceEquality") // Schema.equals is a deep comparison.
     private boolean isOpen(Schema schema) {
         return path.stream().anyMatch(open -> open == schema);
     }
 
-    /** A union with one type beside null is that type: any column can be without a value. */
+    /** A union of null and one other type maps to that type, because every column is nullable. */
     private static AvroPart optional(Schema union, AvroPart part) {
         int count = union.getTypes().size();
         boolean[] isNull = new boolean[count];
@@ -139,7 +139,7 @@ final class AvroShapes {
         });
     }
 
-    /** A union of several types has a field for each, of which one is there. */
+    /** A union of several types maps to a struct with one field per branch, of which one is set. */
     private AvroPart union(Schema schema) throws MisfitException {
         List<Schema> branches = schema.getTypes();
         List<Field> fields = new ArrayList<>();

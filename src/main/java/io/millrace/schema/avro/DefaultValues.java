@@ -12,7 +12,7 @@ import java.util.Map;
 import org.apache.avro.JsonProperties;
 import org.jspecify.annotations.Nullable;
 
-/** Defaults and properties, which Avro hands out as objects, as the JSON that they were. Stateless. */
+/** Converts the Java objects that Avro returns for defaults and properties back to JSON. Stateless. */
 final class DefaultValues {
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 

@@ -23,9 +23,9 @@ import org.apache.avro.LogicalType;
 import org.apache.avro.LogicalTypes;
 import org.apache.avro.Schema;
 
-/** Avro's logical types as people write them, and back to what they are stored in. Stateless. */
+/** Converts Avro logical types between their human-readable and their underlying form. Stateless. */
 final class LogicalValues {
-    /** A decimal with more bytes is shown as what it is stored in: its digits would take long to find. */
+    /** A longer decimal is shown as raw bytes, because converting it to digits would be slow. */
     private static final int MAX_DECIMAL_BYTES = 512;
 
     private static final int DURATION_BYTES = 12;
@@ -38,7 +38,7 @@ final class LogicalValues {
         return type == null ? "" : type.getName();
     }
 
-    /** A day, a time or a moment that is stored as a number; empty for plain numbers, and for those out of ISO's range. */
+    /** Formats a date, time or timestamp. Returns empty for plain numbers and for values outside the ISO range. */
     static Optional<String> text(String logicalType, long value) {
         try {
             return Optional.ofNullable(
@@ -74,7 +74,7 @@ final class LogicalValues {
         return Instant.EPOCH.plus(value, unit);
     }
 
-    /** The number that a day, a time or a moment is stored as; empty when the text is of no such type. */
+    /** Parses a date, time or timestamp to its underlying number. Returns empty for other logical types. */
     static Optional<Long> number(String logicalType, String text) throws MisfitException {
         try {
             return Optional.ofNullable(
@@ -109,7 +109,7 @@ final class LogicalValues {
         };
     }
 
-    /** The number that bytes stand for; empty when they are of no such type, or too many. */
+    /** Decodes a decimal. Returns empty if the schema is not a decimal type or the value is too long. */
     static Optional<BigDecimal> decimal(Schema schema, byte[] bytes) throws MisfitException {
         if (bytes.length == 0 || bytes.length > MAX_DECIMAL_BYTES) {
             return Optional.empty();
@@ -128,7 +128,7 @@ final class LogicalValues {
         return Optional.empty();
     }
 
-    /** The bytes of a number; empty when the schema is of no such type. */
+    /** Encodes a decimal. Returns empty if the schema is not a decimal type. */
     static Optional<byte[]> bytes(Schema schema, BigDecimal number) throws MisfitException {
         if (schema.getLogicalType() instanceof LogicalTypes.Decimal decimal) {
             if (number.precision() - number.scale() > decimal.getPrecision() - decimal.getScale()) {
@@ -156,7 +156,7 @@ final class LogicalValues {
         }
     }
 
-    /** Fixed types have the sign in all bytes in front. */
+    /** Sign-extends the number to the size of a fixed type. */
     private static byte[] padded(Schema schema, byte[] number) throws MisfitException {
         if (schema.getType() != Schema.Type.FIXED || schema.getFixedSize() == number.length) {
             return number;
@@ -171,7 +171,7 @@ final class LogicalValues {
         return padded;
     }
 
-    /** A UUID or a duration that is stored in a fixed number of bytes. */
+    /** Formats a UUID or duration that is stored as a fixed type. */
     static Optional<String> text(Schema schema, byte[] fixed) {
         String logicalType = name(schema);
         if (logicalType.equals("uuid") && fixed.length == UUID_BYTES) {
@@ -188,7 +188,7 @@ final class LogicalValues {
         return Optional.empty();
     }
 
-    /** The bytes of a UUID or a duration; empty when the schema is of no such type. */
+    /** Encodes a UUID or duration. Returns empty if the schema has neither logical type. */
     static Optional<byte[]> fixed(Schema schema, String text) throws MisfitException {
         try {
             return switch (name(schema)) {

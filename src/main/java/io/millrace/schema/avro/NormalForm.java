@@ -11,13 +11,13 @@ import java.util.List;
 import java.util.TreeSet;
 
 /**
- * Puts into order what Avro keeps in the order of the text: properties that it does not know, and aliases. The rest has an order of its
- * own whenever Avro writes it. Stateless.
+ * Normalizes an Avro schema by sorting custom properties and aliases, which Avro keeps in source order. Avro already
+ * writes everything else in a fixed order. Stateless.
  */
 final class NormalForm {
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
-    /** What stands in front of other properties, as Confluent's registry has it. */
+    /** The properties that come first, as in Confluent Schema Registry. */
     private static final List<String> FIRST = List.of("logicalType", "precision", "scale");
 
     private NormalForm() {}

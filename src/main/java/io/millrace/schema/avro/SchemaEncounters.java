@@ -10,9 +10,9 @@ import org.apache.avro.Schema;
 import org.apache.avro.SchemaCompatibility;
 
 /**
- * Counts which parts of two schemas Avro would compare with each other, before it does. Each type of a union meets each one of the
- * other side and takes all of its fields along, so two schemas of a few hundred kilobytes could keep a processor for hours. Confined to
- * one comparison.
+ * Counts the pairs of types that Avro's compatibility check would compare, before it runs. Every union branch is
+ * compared with every branch on the other side, including all its fields, so two schemas of a few hundred kilobytes
+ * could take hours of CPU time. Confined to one comparison.
  */
 final class SchemaEncounters {
     private static final int MOST = 150_000;
@@ -25,7 +25,7 @@ final class SchemaEncounters {
 
     private SchemaEncounters() {}
 
-    /** Throws when there are too many. */
+    /** Throws if there are too many pairs. */
     static void check(Schema reader, Schema writer) throws MisfitException {
         SchemaEncounters encounters = new SchemaEncounters();
         encounters.meet(reader, writer);

@@ -1,6 +1,6 @@
 /**
- * Schemas in Avro: Apache Avro parses and compares them; reading and writing values as JSON is done here, in bounded time and memory.
- * Loaded with the first such schema. May use schema and common.
+ * Avro support. Apache Avro parses schemas and checks their compatibility. This package converts values to and from
+ * JSON in bounded time and memory. Loaded with the first Avro schema. May use schema and common.
  */
 @NullMarked
 package io.millrace.schema.avro;

@@ -14,27 +14,27 @@ import io.millrace.schema.protobuf.ProtobufParser;
 import io.millrace.schema.protobuf.RawFields;
 import java.util.Optional;
 
-/** Understands the text of schemas, whatever they are written in. Stateless. */
+/** Parses schemas of any supported format. Stateless. */
 public final class SchemaFormats {
-    /** Characters of one schema. */
+    /** The maximum length of a schema. */
     public static final int MAX_CHARS = 1 << 20;
 
     private SchemaFormats() {}
 
     /**
-     * A schema that somebody wants to register or to compare; everything about it must be right. A refusal says what is wrong with it
-     * and where. The first schema of a kind loads its classes, which takes some tenths of a second.
+     * Strictly parses a schema that is submitted for registration or a compatibility check. An error says what is wrong
+     * and where. The first schema of each format loads its classes, which takes a few hundred milliseconds.
      */
     public static Outcome<ParsedSchema> parse(SchemaText text, ReferenceLookup lookup) {
         return parse(text, lookup, true);
     }
 
-    /** A schema that a registry has: it may be older than some rules, and is taken as it is wherever it can be read. */
+    /** Leniently parses an already registered schema, which may predate some validation rules. */
     public static Outcome<ParsedSchema> parseRegistered(SchemaText text, ReferenceLookup lookup) {
         return parse(text, lookup, false);
     }
 
-    /** What can be said of a key or a value whose schema is nowhere to be found: Protobuf shows its fields by their numbers. */
+    /** Decodes what it can of a payload whose schema is unavailable: for Protobuf, the fields by number. */
     public static Optional<String> withoutSchema(FramedPayload payload) {
         return RawFields.json(payload);
     }
@@ -53,12 +53,15 @@ public final class SchemaFormats {
                     });
         } catch (MisfitException misfit) {
             return refused(text, misfit.getMessage());
-        } catch (StackOverflowError tooDeep) { // Types that lead to types need no deep text.
+        } catch (
+                StackOverflowError
+                        tooDeep) { // A long chain of type references can overflow the stack even if the text is
+                                   // shallow.
             return refused(text, "its type references are nested too deeply");
         }
     }
 
-    /** Editors put a byte-order mark in front of texts, which is no part of them. */
+    /** Strips the byte order mark that some editors add. */
     private static SchemaText withoutMark(SchemaText sent) {
         return sent.text().startsWith("\uFEFF")
                 ? new SchemaText(sent.type(), sent.text().substring(1), sent.references())

@@ -6,7 +6,7 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
 
-/** Keywords of lists. Confined to one comparison. */
+/** The compatibility rules for array keywords. Confined to one comparison. */
 final class ArrayRules {
     private final JsonRules rules;
     private final Exclusions exclusions;
@@ -42,7 +42,8 @@ final class ArrayRules {
         JsonNode own = json.path("prefixItems");
         JsonNode rest = json.get("unevaluatedItems");
         Evaluated said = Evaluated.atLeast(part, alternative -> rest != null && rules.takes(alternative, written));
-        int last = Math.max(Math.max(own.size(), said.elements()), written.ownElements()); // All behind are alike.
+        int last = Math.max(
+                Math.max(own.size(), said.elements()), written.ownElements()); // All later items have the same schema.
         for (int index = 0; index <= last; index++) {
             int place = index;
             if (most.filter(count -> count.compareTo(BigDecimal.valueOf(place)) <= 0)
@@ -60,7 +61,7 @@ final class ArrayRules {
         }
     }
 
-    /** Whether there are as many elements of a kind as are wanted. */
+    /** Returns whether the writer schema guarantees enough items that match {@code contains}. */
     private boolean hasEnough(Subschema part, Written written) throws MisfitException {
         Subschema wanted = part.at(part.json().get("contains"));
         BigDecimal least = count(part, "minContains", BigDecimal.ONE);
@@ -108,7 +109,7 @@ final class ArrayRules {
         return false;
     }
 
-    /** What all elements have in common, wherever they stand. */
+    /** Returns the constraints that apply to all items, regardless of position. */
     private static Written anyElement(Written written) throws MisfitException {
         return written.ownElements() == 0 ? written.element(0) : Written.ANYTHING;
     }

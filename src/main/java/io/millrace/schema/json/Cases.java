@@ -11,11 +11,11 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * Schemas that nobody has written, but that hold in one case or another. The same case is the same schema each time, or comparisons
- * would not know what they have compared. Confined to one comparison.
+ * Creates synthetic schemas for case analysis. They are memoized, because comparisons recognize schemas by identity.
+ * Confined to one comparison.
  */
 final class Cases {
-    /** What a value may be divided by, one case for each alternative. */
+    /** The keywords that split a schema into one case per alternative. */
     static final List<String> DIVIDING = List.of("anyOf", "oneOf", "type", "enum");
 
     private static final int MAX_VALUES = 50;
@@ -30,7 +30,10 @@ final class Cases {
                 .get(0);
     }
 
-    /** The schema once for each alternative of a keyword, which then holds for sure; none where it has no alternatives. */
+    /**
+     * Returns one schema per alternative of the keyword, in which that alternative holds. Empty if there are no
+     * alternatives.
+     */
     List<Subschema> of(Subschema part, String keyword) {
         JsonNode alternatives = part.json().path(keyword);
         if (!alternatives.isArray()
@@ -70,7 +73,7 @@ final class Cases {
         return chosen.set("allOf", all);
     }
 
-    /** A schema with nothing but some of its keywords. */
+    /** Returns the schema reduced to the given keywords. */
     Subschema only(Subschema part, List<String> keywords) {
         return one(part, keywords, () -> {
             ObjectNode some = NODES.objectNode();
@@ -81,7 +84,7 @@ final class Cases {
         });
     }
 
-    /** What a schema that stands in another one does not take. */
+    /** Returns the negation of the subschema under the keyword. */
     Subschema not(Subschema part, String keyword) {
         return one(
                 part,
@@ -89,7 +92,7 @@ final class Cases {
                 () -> NODES.objectNode().set("not", part.json().get(keyword)));
     }
 
-    /** An object that has a field. */
+    /** Returns a schema that requires the property. */
     Subschema having(Subschema part, String field) {
         return one(
                 part,
@@ -97,7 +100,7 @@ final class Cases {
                 () -> NODES.objectNode().set("required", NODES.arrayNode().add(field)));
     }
 
-    /** The name of a field: a text, of which a keyword says more. */
+    /** Returns a schema for a property name: a string constrained by one keyword. */
     Subschema name(Subschema part, String keyword, String value) {
         return one(
                 part,

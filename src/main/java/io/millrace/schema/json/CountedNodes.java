@@ -9,13 +9,13 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Makes copies of documents that count how often they are looked into. A schema may look at a field several times, and at each field
- * within it several times again: a few lines are enough to keep a validator busy for ever. Confined to one validation.
+ * Copies JSON documents into nodes that count and limit accesses. A schema can evaluate a property several times at
+ * every nesting level, so a few lines can keep a validator busy indefinitely. Confined to one validation.
  */
 final class CountedNodes extends JsonNodeFactory {
     private static final long serialVersionUID = 1L;
 
-    /** A document was looked into too often. */
+    /** Thrown when a document exceeds its access budget. */
     static final class TooOften extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -50,7 +50,7 @@ final class CountedNodes extends JsonNodeFactory {
         }
     }
 
-    @SuppressWarnings("unchecked") // Of Jackson's own making.
+    @SuppressWarnings("unchecked") // The warning comes from Jackson's own declarations.
     private static final class CountedObject extends ObjectNode {
         private static final long serialVersionUID = 1L;
         private final transient CountedNodes nodes;
@@ -86,7 +86,7 @@ final class CountedNodes extends JsonNodeFactory {
         }
     }
 
-    @SuppressWarnings("unchecked") // Of Jackson's own making.
+    @SuppressWarnings("unchecked") // The warning comes from Jackson's own declarations.
     private static final class CountedArray extends ArrayNode {
         private static final long serialVersionUID = 1L;
         private final transient CountedNodes nodes;

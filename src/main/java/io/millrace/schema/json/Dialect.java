@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The drafts of JSON Schema, and what they write in other ways: {@link #modern} gives each schema the form of 2020-12, so that nobody else
- * has to know of drafts.
+ * The JSON Schema drafts and their differences. {@link #modern} converts each schema to the 2020-12 form, so that no
+ * other class needs to handle drafts.
  */
 enum Dialect {
     DRAFT_4(SpecificationVersion.DRAFT_4, "draft-04"),
@@ -20,7 +20,7 @@ enum Dialect {
     DRAFT_2019_09(SpecificationVersion.DRAFT_2019_09, "2019-09"),
     DRAFT_2020_12(SpecificationVersion.DRAFT_2020_12, "2020-12");
 
-    /** Keywords that mean nothing in a draft. */
+    /** The keywords that each draft does not recognize. */
     private static final Map<Dialect, Set<String>> UNKNOWN = unknown();
 
     private final SpecificationVersion version;
@@ -46,7 +46,9 @@ enum Dialect {
         return unknown;
     }
 
-    /** The draft that a schema names; draft 7 where it names none or one of its own making, as in Confluent's registry. */
+    /**
+     * Returns the draft that a schema declares. As in Confluent Schema Registry, a missing or custom one means draft 7.
+     */
     static Dialect of(JsonNode schema) {
         String named = schema.path("$schema").asText();
         for (Dialect each : values()) {
@@ -61,17 +63,19 @@ enum Dialect {
         return version;
     }
 
-    /** Where a schema says what it is called. */
+    /** Returns the keyword that holds a schema's ID. */
     String idKeyword() {
         return this == DRAFT_4 ? "id" : "$id";
     }
 
-    /** Up to draft 7 a reference makes everything beside it void. */
+    /** Up to draft 7, the siblings of {@code $ref} are ignored. */
     boolean refStandsAlone() {
         return compareTo(DRAFT_7) <= 0;
     }
 
-    /** The same schema in the words of 2020-12; itself where these are the same. Schemas within it stay as they are. */
+    /**
+     * Converts a schema to 2020-12 keywords, or returns it unchanged if none differ. Nested schemas are not converted.
+     */
     JsonNode modern(JsonNode schema) {
         if (!schema.isObject()) {
             return schema;
@@ -129,7 +133,7 @@ enum Dialect {
         });
     }
 
-    /** In draft 4 it is true or false whether a bound belongs to what it bounds. */
+    /** In draft 4, a boolean specifies whether a bound is exclusive. */
     private static void bound(ObjectNode modern, String inclusive, String exclusive) {
         if (modern.path(exclusive).isBoolean()) {
             boolean isExclusive = modern.remove(exclusive).booleanValue();

@@ -8,11 +8,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The schemas of the drafts themselves, which any schema may refer to: the library has them. Thread-safe because the map is. */
+/**
+ * The meta-schemas of the drafts, which any schema may reference. They are bundled with the validator library.
+ * Thread-safe because the map is.
+ */
 final class DraftSchemas {
     static final String SITE = "://json-schema.org/";
 
-    /** By address; there are about twenty. */
+    /** The meta-schemas by URI. There are about twenty. */
     private static final Map<String, Optional<Resource>> KNOWN = new ConcurrentHashMap<>();
 
     private static final int MOST = 100;

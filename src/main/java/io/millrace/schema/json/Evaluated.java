@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Which fields and elements a schema says something of, be it itself or through others: the rest is what {@code unevaluatedProperties} and
- * {@code unevaluatedItems} are about. Confined to one comparison.
+ * The properties and items that a schema evaluates, directly or through subschemas. {@code unevaluatedProperties} and
+ * {@code unevaluatedItems} apply to the rest. Confined to one comparison.
  */
 final class Evaluated {
     private final Set<String> properties = new HashSet<>();
@@ -19,7 +19,7 @@ final class Evaluated {
 
     private final Set<Subschema> seen = new HashSet<>();
 
-    /** Whether a value surely fits a schema, or may; decides which alternatives count. */
+    /** Decides which alternatives count: those that a value must match, or those that it may match. */
     @FunctionalInterface
     interface Choice {
         boolean counts(Subschema alternative) throws MisfitException;
@@ -33,14 +33,14 @@ final class Evaluated {
         this.atMost = atMost;
     }
 
-    /** Everything that may be evaluated, whichever alternatives a document fits. */
+    /** Returns everything that may be evaluated, whichever alternatives a document matches. */
     static Evaluated atMost(Subschema schema) throws MisfitException {
         Evaluated all = new Evaluated(alternative -> true, true);
         all.add(schema, true);
         return all;
     }
 
-    /** What surely is, with the alternatives that documents surely fit. */
+    /** Returns what is certain to be evaluated, given the alternatives that documents are certain to match. */
     static Evaluated atLeast(Subschema schema, Choice choice) throws MisfitException {
         Evaluated all = new Evaluated(choice, false);
         all.add(schema, true);
@@ -121,7 +121,7 @@ final class Evaluated {
         return allElements;
     }
 
-    /** Whether something is said of a field; patterns that are not understood may match where that is asked. */
+    /** Returns whether the property is evaluated. An unsupported pattern counts as a match only for {@link #atMost}. */
     boolean hasProperty(String name) {
         return allProperties
                 || properties.contains(name)

@@ -6,7 +6,9 @@ import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
 
-/** Proves that there is no value of some kind; it may fail to where there is none. Confined to one comparison. */
+/**
+ * Proves that no value satisfies a set of constraints. The proofs are sound but incomplete. Confined to one comparison.
+ */
 final class Exclusions {
     private static final int MAX_DEPTH = 3;
 
@@ -56,12 +58,12 @@ final class Exclusions {
                 .isPresent();
     }
 
-    /** Whether a schema takes all that was written, without any exception. */
+    /** Returns whether the schema accepts every writer value under the exact rules. */
     boolean takes(Subschema schema, Written written) throws MisfitException {
         return proofs.takes(schema, written);
     }
 
-    /** Whether no value that was written can fit a schema. */
+    /** Returns whether no writer value can match the schema. */
     boolean isExcluded(Subschema schema, Written written) throws MisfitException {
         Written both = written.and(schema);
         if (isImpossible(both)) {
@@ -89,7 +91,7 @@ final class Exclusions {
         return !part.json().path(keyword).isEmpty();
     }
 
-    /** What was written, with what follows from it by conditions and by fields that are there. */
+    /** Adds the constraints that follow from conditionals and from the dependent schemas of required properties. */
     Written withConsequences(Written written) throws MisfitException {
         Written more = written;
         for (Subschema part : written.parts()) {

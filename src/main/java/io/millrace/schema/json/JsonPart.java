@@ -5,9 +5,9 @@ import io.millrace.schema.Cell;
 import io.millrace.schema.MisfitException;
 import io.millrace.schema.Shape;
 
-/** What a part of a document is among columns, and how its values get there. Immutable. */
+/** The column shape of a part of a JSON document, and the reader for its values. Immutable. */
 record JsonPart(Shape shape, Reader reader) {
-    /** Hands over one value that is there and is not null. Stateless. */
+    /** Writes a present, non-null value to its cell. Stateless. */
     @FunctionalInterface
     interface Reader {
         void read(JsonNode value, Cell cell, int level) throws MisfitException;

@@ -9,11 +9,14 @@ import io.millrace.schema.Shape;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/** Takes documents of a JSON schema apart into columns. Only what does not go into its column is refused, not all that the schema forbids. */
+/**
+ * Converts JSON documents to columns. It does not validate against the schema, and rejects only values that do not fit
+ * their column.
+ */
 final class JsonRows implements RowFormat {
     private final Subschema schema;
 
-    /** Made when it is needed; several threads may make the same. */
+    /** Initialized lazily. A race is benign, because all threads compute the same value. */
     private volatile @Nullable JsonPart root;
 
     JsonRows(Subschema schema) {

@@ -13,10 +13,10 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Whether one schema takes every document that fits another one. It says yes only where the keywords prove it, with two exceptions that
- * Confluent's registry makes: a field that becomes required may be missing when it has a default, and the alternatives of {@code oneOf}
- * are taken to exclude each other unless two are sure to fit at once. Proofs that others rest on make no exceptions. Confined to one
- * comparison.
+ * Checks whether a reader schema accepts every document that a writer schema allows. It reports compatibility only if
+ * the keywords prove it, with two exceptions that Confluent Schema Registry also makes: a newly required property may
+ * be missing if it has a default, and {@code oneOf} alternatives are assumed to be disjoint unless two are certain to
+ * match at once. Intermediate proofs make no exceptions. Confined to one comparison.
  */
 final class JsonRules {
     private static final int MAX_COMPARISONS = 20_000;
@@ -26,7 +26,7 @@ final class JsonRules {
 
     private record Question(Subschema reader, Set<Subschema> written) {}
 
-    /** Why not, as it was said at a place. */
+    /** The incompatibilities of a failed comparison, and the path at which they were reported. */
     private record Reasons(String path, List<String> problems) {
         List<String> at(String other) {
             return problems.stream()
@@ -47,9 +47,12 @@ final class JsonRules {
     private final ObjectRules objects;
     private final ArrayRules arrays;
 
-    /** Comparisons that are under way, with the depth in the document at which they are. */
+    /** The comparisons in progress, each with its depth in the document. */
     private final Map<Question, Integer> open = new HashMap<>();
-    /** Those of which an answer was taken for granted while it was sought, since a schema that contains itself is proved with itself. */
+    /**
+     * The comparisons that were assumed to succeed while in progress, because recursive schemas are proved
+     * coinductively.
+     */
     private final Set<Question> assumed = new HashSet<>();
 
     private final Set<Question> proved = new HashSet<>();
@@ -61,7 +64,7 @@ final class JsonRules {
         this(false, new AtomicInteger(), new SameMeaning(), new Cases());
     }
 
-    /** Rules without exceptions, as proofs need them. */
+    /** Returns the rules without the two exceptions, as needed for proofs. */
     static JsonRules exact() {
         return new JsonRules().proofs;
     }
@@ -86,7 +89,7 @@ final class JsonRules {
         }
     }
 
-    /** Compares until nothing is proved any more by something that turned out to be wrong. */
+    /** Repeats the comparison until no proof depends on a refuted assumption. */
     private List<String> settled(Subschema reader, Written written, String path) throws MisfitException {
         while (true) {
             shaken = false;
@@ -103,7 +106,7 @@ final class JsonRules {
         return (open.isEmpty() ? settled(reader, written, "") : compare(reader, written, "")).isEmpty();
     }
 
-    /** What keeps a schema from taking a field or an element of what was written. */
+    /** Returns the reasons why the reader schema rejects a property or item of the writer's values. */
     List<String> within(Subschema reader, Written part, String path) throws MisfitException {
         depth++;
         List<String> problems = compare(reader, part, path);
@@ -115,7 +118,7 @@ final class JsonRules {
         return within(reader, part, "").isEmpty();
     }
 
-    /** What keeps a schema from taking a value that was written. */
+    /** Returns the reasons why the reader schema rejects the writer's values. */
     List<String> compare(Subschema reader, Written written, String path) throws MisfitException {
         if (reader.isAnything() || Exclusions.isImpossible(written) || isAmong(reader, written)) {
             return List.of();
@@ -165,7 +168,7 @@ final class JsonRules {
         return false;
     }
 
-    /** Whether the writer had the same to say with some keywords. */
+    /** Returns whether the writer schema has equivalent constraints for the given keywords. */
     boolean isKnown(Subschema part, List<String> keywords, Written written) throws MisfitException {
         Subschema wanted = cases.only(part, keywords);
         for (Subschema known : written.parts()) {
@@ -176,7 +179,7 @@ final class JsonRules {
         return false;
     }
 
-    /** What does not hold for a value may hold for each alternative that the writer had. */
+    /** Retries a failed comparison separately for each of the writer's alternatives. */
     private List<String> byCases(Subschema reader, Written written, String path, List<String> problems)
             throws MisfitException {
         for (Subschema part : written.parts()) {
@@ -236,7 +239,9 @@ final class JsonRules {
             return;
         }
         int taken = -1;
-        for (int index = 0; index < alternatives.size() && taken < 0; index++) { // Cheap, and mostly enough.
+        for (int index = 0;
+                index < alternatives.size() && taken < 0;
+                index++) { // Fast path, which is usually sufficient.
             taken = isAmong(part.at(alternatives.get(index)), written) ? index : -1;
         }
         List<String> closest = List.of();

@@ -16,7 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 
-/** A schema in JSON Schema. Records are JSON already. */
+/** A parsed JSON Schema. Its payloads are already JSON. */
 final class JsonSchema implements ParsedSchema {
     private final String canonical;
     private final JsonNode text;

@@ -10,14 +10,14 @@ import io.millrace.schema.SchemaText;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Makes schemas out of JSON Schema. Stateless. */
+/** Parses JSON Schema documents. Stateless. */
 public final class JsonSchemaParser {
     private JsonSchemaParser() {}
 
     /**
-     * The schema of a text.
+     * Parses a schema.
      *
-     * @param strict whether every keyword must be as its draft wants it
+     * @param strict whether to validate it against the meta-schema of its draft
      */
     public static ParsedSchema parse(SchemaText text, ReferenceLookup lookup, boolean strict) throws MisfitException {
         JsonNode root = root(text.text());

@@ -23,15 +23,16 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Finds the columns for documents. What a schema leaves open, or allows in several forms, stays JSON. Confined to one look at a schema.
+ * Maps a JSON Schema to columns. Values that are unconstrained or have several possible types are stored as JSON.
+ * Confined to one traversal of a schema.
  */
 final class JsonShapes {
-    /** Holds the properties of an object that its schema allows and does not name. */
+    /** The column for properties that the schema allows but does not declare. */
     private static final String OTHERS = "other_properties";
 
     private final ColumnBudget budget = new ColumnBudget();
 
-    /** The schemas whose parts lead to the one at hand. */
+    /** The schemas that enclose the current one. */
     private final Deque<Subschema> path = new ArrayDeque<>();
 
     JsonPart part(Subschema schema) throws MisfitException {
@@ -43,7 +44,7 @@ final class JsonShapes {
         return part(parts, types(parts));
     }
 
-    /** What stands within another schema, which contains itself when it comes up again there. */
+    /** Maps a nested schema, tracking its owner to detect recursion. */
     private JsonPart inside(Subschema owner, JsonNode schema) throws MisfitException {
         path.addLast(owner);
         JsonPart part = part(owner.at(schema));
@@ -51,7 +52,10 @@ final class JsonShapes {
         return part;
     }
 
-    /** With what an alternative says, where there is only one beside null: many tools write optional values so. */
+    /**
+     * Adds the constraints of the only non-null alternative, if there is just one. Many tools express optional values
+     * this way.
+     */
     private static List<Subschema> withChosen(List<Subschema> parts) throws MisfitException {
         List<Subschema> all = new ArrayList<>(parts);
         for (Subschema part : parts) {
@@ -71,7 +75,7 @@ final class JsonShapes {
         return all;
     }
 
-    /** What values can be, but null; everything where nothing is said. */
+    /** Returns the allowed types other than null, or all of them if the type is unconstrained. */
     private static Set<JsonType> types(List<Subschema> parts) {
         Set<JsonType> types = EnumSet.complementOf(EnumSet.of(JsonType.NULL));
         for (Subschema part : parts) {
@@ -147,7 +151,7 @@ final class JsonShapes {
         JsonPart element = json();
         for (Subschema part : parts) {
             if (part.json().has("prefixItems")) {
-                return json(); // Each place has a type of its own.
+                return json(); // A tuple has a different type at each position.
             }
             if (part.json().path("items").isObject()) {
                 element = inside(part, part.json().get("items"));
@@ -219,7 +223,9 @@ final class JsonShapes {
         });
     }
 
-    /** Reads the properties that have columns, and puts all others into the last one where there is one for them. */
+    /**
+     * Reads the declared properties into their columns. For an open content model, all others go to the last column.
+     */
     private record ObjectReader(Map<String, JsonPart> named, boolean isOpen) implements JsonPart.Reader {
         @Override
         public void read(JsonNode value, Cell cell, int level) throws MisfitException {

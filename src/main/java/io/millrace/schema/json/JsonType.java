@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Types of values; numbers are whole or not, and never both. */
+/** The types of JSON values. Integers and fractional numbers are disjoint. */
 enum JsonType {
     NULL,
     BOOLEAN,
@@ -18,7 +18,7 @@ enum JsonType {
 
     static final Set<JsonType> NUMBERS = EnumSet.of(INTEGER, FRACTION);
 
-    /** What the keyword {@code type} allows. */
+    /** Returns the types that a {@code type} keyword allows. */
     static Set<JsonType> named(JsonNode type) {
         Set<JsonType> types = EnumSet.noneOf(JsonType.class);
         if (type.isArray()) {

@@ -19,8 +19,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Holds documents against a schema. Nothing is ever fetched: other schemas are those that were handed in, and the drafts' own. Immutable,
- * and safe for many threads.
+ * Validates documents against a schema. It never fetches anything: references resolve only to the supplied schemas and
+ * the meta-schemas. Immutable and thread-safe.
  */
 final class JsonValidator {
     private static final int MOST_PROBLEMS = 5;
@@ -51,7 +51,9 @@ final class JsonValidator {
         }
     }
 
-    /** The schema with the name of its draft as the library knows it: people name drafts of their own making, too. */
+    /**
+     * Replaces {@code $schema} with the draft URI that the library recognizes, because users also declare custom ones.
+     */
     private static JsonNode known(JsonNode root) {
         String draft = Dialect.of(root).version().getDialectId();
         return root.has("$schema") && !root.path("$schema").asText().equals(draft)
@@ -59,13 +61,13 @@ final class JsonValidator {
                 : root;
     }
 
-    /** In RE2, so that no text takes long; what it does not know is not looked at. */
+    /** Uses RE2, so that no input is slow to match. Patterns that RE2 does not support are not enforced. */
     private static RegularExpression expression(String expression) {
         Optional<Pattern> pattern = SafePattern.compile(expression);
         return text -> pattern.map(known -> known.matcher(text).find()).orElse(true);
     }
 
-    /** Holds the schema itself against its draft. */
+    /** Validates the schema itself against its meta-schema. */
     void checkSchema() throws MisfitException {
         SpecificationVersion version = Dialect.of(root).version();
         Schema draft = SchemaRegistry.withDefaultDialect(version, builder -> builder.schemaRegistryConfig(CONFIG))

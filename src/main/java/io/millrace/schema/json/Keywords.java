@@ -6,12 +6,15 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The keywords of 2020-12 that say which documents fit, by what stands behind them. All others are remarks. */
+/**
+ * The 2020-12 keywords that constrain documents, grouped by the type of their value. All other keywords are
+ * annotations.
+ */
 final class Keywords {
-    /** What refers to a schema elsewhere. */
+    /** Keywords that reference another schema. */
     static final List<String> REFERENCES = List.of("$ref", "$dynamicRef", "$recursiveRef");
 
-    /** One schema. */
+    /** Keywords whose value is one schema. */
     static final List<String> SINGLE = List.of(
             "not",
             "if",
@@ -24,13 +27,13 @@ final class Keywords {
             "unevaluatedItems",
             "unevaluatedProperties");
 
-    /** Schemas in an order. */
+    /** Keywords whose value is an array of schemas. */
     static final List<String> LISTS = List.of("allOf", "anyOf", "oneOf", "prefixItems");
 
-    /** Schemas by names. */
+    /** Keywords whose value maps names to schemas. */
     static final List<String> MAPS = List.of("properties", "patternProperties", "dependentSchemas");
 
-    /** Anything else. */
+    /** Keywords with any other value. */
     static final List<String> VALUES = List.of(
             "type",
             "enum",
@@ -53,7 +56,7 @@ final class Keywords {
             "required",
             "dependentRequired");
 
-    /** What others may check, and we do not. */
+    /** Keywords that other validators may enforce, but this one does not. */
     static final List<String> UNCHECKED = List.of("format", "contentEncoding", "contentMediaType", "contentSchema");
 
     private static final Set<String> ALL = Set.copyOf(Stream.of(REFERENCES, SINGLE, LISTS, MAPS, VALUES)
@@ -62,12 +65,12 @@ final class Keywords {
 
     private Keywords() {}
 
-    /** Whether a schema says nothing of the documents that fit. */
+    /** Returns whether a schema has no constraints. */
     static boolean sayNothing(JsonNode schema) {
         return said(schema).findAny().isEmpty();
     }
 
-    /** Whether a schema is nothing but the one that it refers to. */
+    /** Returns whether a schema's only constraint is a reference. */
     static boolean onlyRefer(JsonNode schema) {
         return schema.path("$ref").isTextual()
                 && said(schema).allMatch("$ref"::equals)

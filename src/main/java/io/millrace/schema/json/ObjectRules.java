@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Keywords of objects. Confined to one comparison. */
+/** The compatibility rules for object keywords. Confined to one comparison. */
 final class ObjectRules {
     private final JsonRules rules;
     private final Exclusions exclusions;
@@ -73,7 +73,7 @@ final class ObjectRules {
         }
     }
 
-    /** All fields that may match the pattern. */
+    /** Checks all properties that may match the pattern. */
     private void matching(Subschema schema, String pattern, Written written, String path, List<String> problems)
             throws MisfitException {
         String place = path + "/patternProperties/" + pattern;
@@ -93,7 +93,7 @@ final class ObjectRules {
         problems.addAll(rules.within(schema, written.otherProperty(), place));
     }
 
-    /** All fields that the reader does not name. */
+    /** Checks all properties that the reader schema does not declare. */
     private void others(Subschema part, Written written, String path, List<String> problems) throws MisfitException {
         JsonNode json = part.json();
         if (json.has("additionalProperties")) {
@@ -146,7 +146,7 @@ final class ObjectRules {
         }
     }
 
-    /** Whoever reads with the schema puts the default there. */
+    /** A reader fills in the default for a missing property. */
     private boolean hasDefault(Subschema part, String name) throws MisfitException {
         JsonNode property = part.json().path("properties").get(name);
         return !exact
@@ -181,7 +181,7 @@ final class ObjectRules {
         return texts;
     }
 
-    /** Whether all fields that there may be have names which are allowed. */
+    /** Returns whether every property name that the writer allows satisfies {@code propertyNames}. */
     private boolean takesNames(Subschema part, Written written) throws MisfitException {
         Subschema allowed = part.at(part.json().get("propertyNames"));
         Written name = Written.of(cases.name(part, "$comment", ""));

@@ -6,9 +6,12 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/** A schema with an address of its own, within which references beginning with # look for their target. Complete once its file is read. */
+/**
+ * A schema resource: a schema with its own URI, within which fragment references are resolved. Complete once its
+ * document is read.
+ */
 final class Resource {
-    /** Stands for {@code "$recursiveAnchor": true}, which needs no name. */
+    /** The anchor name for {@code "$recursiveAnchor": true}, which has none of its own. */
     static final String RECURSIVE = "";
 
     private final String address;
@@ -35,12 +38,12 @@ final class Resource {
         return dialect;
     }
 
-    /** Places by their names. */
+    /** Returns the anchored schemas by anchor name. */
     Map<String, JsonNode> anchors() {
         return anchors;
     }
 
-    /** Names that a schema which refers to this one may give another meaning. */
+    /** Returns the dynamic anchors, which a referencing schema may override. */
     Set<String> dynamic() {
         return dynamic;
     }

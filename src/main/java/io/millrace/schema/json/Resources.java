@@ -14,28 +14,28 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What references can lead to: a schema, the files that it refers to, and everything in them that has an address or a name. The only
- * place that knows what a reference means. Immutable once it is made.
+ * Resolves references. It indexes a schema, the documents that it references, and every subschema in them that has a
+ * URI or an anchor. No other class interprets references. Immutable once constructed.
  */
 final class Resources {
-    /** Address of a schema that has none. */
+    /** The base URI of a schema that declares none. */
     static final String HERE = "https://millrace.invalid/schema";
 
-    /** What holds schemas by name. */
+    /** Keywords whose value maps names to schemas. */
     private static final Set<String> MAPS =
             Set.of("properties", "patternProperties", "definitions", "$defs", "dependentSchemas", "dependencies");
 
-    /** What holds values, whatever they look like. */
+    /** Keywords whose value is data, even if it looks like a schema. */
     private static final Set<String> VALUES = Set.of("enum", "const", "default", "example", "examples");
 
     private final Map<String, Resource> byAddress = new HashMap<>();
-    /** Files by the names of references to them. */
+    /** The referenced documents by reference name. */
     private final Map<String, Resource> files = new LinkedHashMap<>();
 
     private final IdentityHashMap<JsonNode, Resource> byRoot = new IdentityHashMap<>();
     private final Resource main;
 
-    /** @param referenced other files by the names that references have for them */
+    /** @param referenced the referenced documents by reference name */
     Resources(JsonNode root, Map<String, JsonNode> referenced) {
         referenced.forEach((name, file) -> files.put(name, file(resolve(HERE, name), file)));
         this.main = file(HERE, root);
@@ -50,7 +50,7 @@ final class Resources {
         return file;
     }
 
-    /** The address that a file gives itself, else the one that it was found by. */
+    /** Returns the URI that a document declares, or else the one that it was retrieved by. */
     private static String own(String address, JsonNode root) {
         JsonNode id = root.path(Dialect.of(root).idKeyword());
         return id.isTextual() && !id.asText().startsWith("#") ? resolve(address, beforeHash(id.asText())) : address;
@@ -105,7 +105,7 @@ final class Resources {
         }
     }
 
-    /** The schema that all this is for. */
+    /** Returns the root schema. */
     Subschema main() {
         return Subschema.of(this, main);
     }
@@ -114,15 +114,15 @@ final class Resources {
         return main;
     }
 
-    /** The resource that a schema begins; empty where it belongs to what it stands in. */
+    /** Returns the resource whose root is this schema, or empty if the schema belongs to its enclosing resource. */
     Optional<Resource> begunBy(JsonNode schema) {
         return Optional.ofNullable(byRoot.get(schema));
     }
 
-    /** A place of a reference. */
+    /** The target of a reference. */
     record Place(Resource resource, JsonNode schema) {}
 
-    /** What a reference means where it stands in a resource. */
+    /** Resolves a reference relative to a resource. */
     Place find(String reference, Resource from) throws MisfitException {
         String file = beforeHash(reference);
         String place = reference.length() > file.length() ? reference.substring(file.length() + 1) : "";
@@ -145,7 +145,7 @@ final class Resources {
         return found;
     }
 
-    /** A pointer may lead into a schema that has an address of its own. */
+    /** Follows a JSON pointer, which may lead into an embedded resource. */
     private Place at(Resource from, String pointer) {
         Resource resource = from;
         JsonNode schema = from.root();
@@ -158,7 +158,7 @@ final class Resources {
         return new Place(resource, schema);
     }
 
-    /** A file has the name of its reference, the address that it gives itself, or one that ends with its name. */
+    /** Finds a document by its declared URI, its reference name, or a URI that ends with that name. */
     private Optional<Resource> resource(String address, String written) {
         return Optional.ofNullable(byAddress.get(address))
                 .or(() -> Optional.ofNullable(files.get(written)))
@@ -170,7 +170,7 @@ final class Resources {
                 .or(() -> DraftSchemas.find(address));
     }
 
-    /** A file that was handed in, for who looks for it by its address. */
+    /** Returns a supplied document by its URI. */
     Optional<JsonNode> file(String address) {
         return address.contains(DraftSchemas.SITE)
                 ? Optional.empty()
@@ -186,7 +186,7 @@ final class Resources {
         try {
             return URI.create(base).resolve(reference).toString();
         } catch (IllegalArgumentException noAddress) {
-            return reference; // It is a name, and found as such.
+            return reference; // Not a URI, so it is looked up as a plain name.
         }
     }
 }

@@ -4,11 +4,14 @@ import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
 import java.util.Optional;
 
-/** Regular expressions of schemas, in RE2: they come from strangers, and take time in proportion to the text. Stateless. */
+/**
+ * Compiles the regular expressions of schemas with RE2, because they are untrusted and must match in linear time.
+ * Stateless.
+ */
 final class SafePattern {
     private SafePattern() {}
 
-    /** The expression; empty where it has something that RE2 leaves out, such as a look ahead. */
+    /** Compiles the expression, or returns empty if it uses a feature that RE2 lacks, such as lookahead. */
     static Optional<Pattern> compile(String expression) {
         try {
             return Optional.of(Pattern.compile(expression));

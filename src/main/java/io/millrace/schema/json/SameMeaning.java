@@ -8,13 +8,16 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Whether two schemas say the same, wherever what they refer to stands. What is the same needs no proof that one takes the documents of
- * the other, be it written with keywords of which little can be proved. Confined to one comparison.
+ * Checks whether two schemas are structurally equivalent after resolving references. Equivalent schemas need no
+ * compatibility proof, even if they use keywords that are hard to reason about. Confined to one comparison.
  */
 final class SameMeaning {
     private static final int MAX_STEPS = 100;
 
-    /** Each takes some hundred bytes. Who asks for more is told that schemas differ, and compares them keyword for keyword. */
+    /**
+     * Each pair takes a few hundred bytes. Beyond this limit, schemas are reported as different and compared keyword by
+     * keyword.
+     */
     private static final int MAX_PAIRS = 200_000;
 
     private record Pair(Subschema one, Subschema other) {}
@@ -31,7 +34,7 @@ final class SameMeaning {
         return isSame;
     }
 
-    /** Schemas that contain themselves are the same when nothing on the way back to them differs. */
+    /** Recursive schemas are equivalent if nothing differs along the cycle. */
     private boolean isSame(Subschema written, Subschema otherWritten, Set<Pair> assumed) throws MisfitException {
         Subschema one = behindReferences(written);
         Subschema other = behindReferences(otherWritten);

@@ -3,7 +3,7 @@ package io.millrace.schema.json;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 
-/** Equality of values in JSON Schema: 1 and 1.0 are the same. Stateless. */
+/** Value equality as JSON Schema defines it, under which 1 equals 1.0. Stateless. */
 final class SameValue {
     private SameValue() {}
 

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Keywords of numbers and texts, and listed values. Stateless. */
+/** The compatibility rules for numeric and string keywords, {@code enum} and {@code const}. Stateless. */
 final class ScalarRules {
     void check(Subschema part, Written written, Set<JsonType> types, String path, List<String> problems) {
         JsonNode json = part.json();
@@ -54,7 +54,7 @@ final class ScalarRules {
         }
     }
 
-    /** Where the values are known that there can be, each of them is looked at. */
+    /** Checks each value individually when the writer's values are enumerated. */
     private static void listed(JsonNode json, List<JsonNode> values, String path, List<String> problems) {
         for (JsonNode value : values) {
             for (String keyword : new String[] {"enum", "const"}) {
@@ -83,7 +83,7 @@ final class ScalarRules {
         return allowed;
     }
 
-    /** The keyword that a number or a text does not fit. */
+    /** Returns the keyword that a number or string violates, if any. */
     private static Optional<String> refusing(JsonNode json, JsonNode value) {
         if (value.isNumber()) {
             Bound exactly = new Bound("", Optional.of(value.decimalValue()), false, 1);

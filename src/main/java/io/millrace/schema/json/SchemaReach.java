@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * How many schemas look at one and the same value, through references and alternatives within each other. It can double with each line
- * of a schema, and be without an end: then nothing could be validated. Confined to one parse.
+ * Limits the number of subschemas that apply to a single value through nested references and alternatives. That number
+ * can double with each line of a schema, or be infinite, which would make validation impossible. Confined to one parse.
  */
 final class SchemaReach {
     private static final int MOST = 2_000;
@@ -21,7 +21,7 @@ final class SchemaReach {
 
     private static final long OPEN = -1;
 
-    /** What looks at the same value as the schema that it stands in. */
+    /** The in-place applicators, whose subschemas apply to the same value as their parent. */
     private static final Set<String> IN_PLACE =
             Set.of("allOf", "anyOf", "oneOf", "not", "if", "then", "else", "dependentSchemas");
 
@@ -29,7 +29,7 @@ final class SchemaReach {
 
     private SchemaReach() {}
 
-    /** Throws where it is too much, and where a reference leads nowhere. */
+    /** Throws if the limit is exceeded or a reference cannot be resolved. */
     static void check(Subschema root) throws MisfitException {
         SchemaReach reach = new SchemaReach();
         Set<Subschema> seen = new HashSet<>();

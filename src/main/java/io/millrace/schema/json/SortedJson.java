@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.TreeSet;
 
-/** JSON with the fields of each object in the order of their names. Stateless. */
+/** Sorts the properties of every JSON object by name. Stateless. */
 final class SortedJson {
     private SortedJson() {}
 

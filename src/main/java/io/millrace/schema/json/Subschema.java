@@ -10,15 +10,15 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A schema where it stands: the same text may refer to something else in another place, so two are equal only when they are one and the
- * same. Immutable.
+ * A schema in its context. Identical text can resolve differently in another location, so equality is based on node
+ * identity. Immutable.
  */
 final class Subschema {
     private static final int MAX_PARTS = 2_000;
 
     private final Resources resources;
     private final Resource resource;
-    /** Resources on the way here that give meanings to dynamic references, the outermost first. */
+    /** The dynamic scope: the resources with dynamic anchors on the path to this schema, outermost first. */
     private final List<Resource> scope;
 
     private final JsonNode written;
@@ -46,32 +46,32 @@ final class Subschema {
         return new Subschema(resources, entered, ways, schema, entered.dialect().modern(schema));
     }
 
-    /** What it says, in the words of 2020-12. */
+    /** Returns the schema in 2020-12 form. */
     JsonNode json() {
         return json;
     }
 
-    /** A schema that stands in this one. */
+    /** Returns a schema nested in this one. */
     Subschema at(JsonNode part) {
         return in(resources.begunBy(part).orElse(resource), part);
     }
 
-    /** Another schema in the words of 2020-12, as if it stood in the place of this one. */
+    /** Returns another schema, given in 2020-12 form, in the context of this one. */
     Subschema instead(JsonNode other) {
         return new Subschema(resources, resource, scope, other, other);
     }
 
-    /** Takes every document. */
+    /** Returns whether it accepts every document. */
     boolean isAnything() {
         return json.isBoolean() ? json.booleanValue() : Keywords.sayNothing(json);
     }
 
-    /** Takes none. */
+    /** Returns whether it accepts no document. */
     boolean isNothing() {
         return json.isBoolean() && !json.booleanValue();
     }
 
-    /** The schemas that it refers to, which hold too. */
+    /** Returns the schemas that it references, which also apply. */
     List<Subschema> references() throws MisfitException {
         List<Subschema> found = new ArrayList<>(1);
         for (String keyword : Keywords.REFERENCES) {
@@ -91,7 +91,7 @@ final class Subschema {
         return reference.asText().substring(reference.asText().indexOf('#') + 1);
     }
 
-    /** The first schema on the way here that gives a dynamic name a meaning decides on it. */
+    /** Resolves a dynamic anchor to the outermost resource in scope that defines it. */
     private Resources.Place outermost(Resources.Place place, String name) {
         if (!place.resource().dynamic().contains(name)) {
             return place;
@@ -104,8 +104,8 @@ final class Subschema {
     }
 
     /**
-     * All that must hold at once: this schema, what it refers to, and what {@code allOf} lists, each without the others. It throws for
-     * a schema that is only defined by itself.
+     * Returns the flattened conjunction of this schema, its references and its {@code allOf} entries. Throws if the
+     * schema is defined only in terms of itself.
      */
     List<Subschema> parts() throws MisfitException {
         Set<Subschema> parts = new LinkedHashSet<>();

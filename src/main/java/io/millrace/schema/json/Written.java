@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is known of a value that somebody wrote: the schemas that all hold for it. With none of them it can be anything. Each answer may
- * know less than there is to know, never more. Immutable.
+ * The known constraints on a value that the writer produced, as a conjunction of schemas. An empty list allows any
+ * value. Queries are conservative: they may miss a constraint, but never invent one. Immutable.
  */
 record Written(List<Subschema> parts) {
     static final Written ANYTHING = new Written(List.of());
@@ -31,12 +31,12 @@ record Written(List<Subschema> parts) {
         return new Written(List.copyOf(both));
     }
 
-    /** The same without one of the schemas. */
+    /** Returns these constraints without the given schema. */
     Written without(Subschema part) {
         return new Written(parts.stream().filter(each -> !each.equals(part)).toList());
     }
 
-    /** The values of a keyword, wherever it stands. */
+    /** Returns the values of a keyword across all schemas. */
     Stream<JsonNode> all(String keyword) {
         return parts.stream().map(part -> part.json().get(keyword)).filter(value -> value != null);
     }
@@ -52,7 +52,7 @@ record Written(List<Subschema> parts) {
         return types;
     }
 
-    /** All values that it can have, where they are listed. */
+    /** Returns all possible values, if they are enumerated. */
     Optional<List<JsonNode>> values() {
         Set<JsonType> types = types();
         return listed().map(values -> values.stream()
@@ -72,7 +72,7 @@ record Written(List<Subschema> parts) {
                 some.stream().filter(value -> SameValue.isIn(others, value)).toList());
     }
 
-    /** The largest value that a keyword has, as every one of them must hold. */
+    /** Returns the largest value of a keyword, since all occurrences must hold. */
     Optional<BigDecimal> largest(String keyword) {
         return all(keyword)
                 .filter(JsonNode::isNumber)
@@ -87,7 +87,7 @@ record Written(List<Subschema> parts) {
                 .min(BigDecimal::compareTo);
     }
 
-    /** Fields that are there, with those that others need beside them. */
+    /** Returns the required properties, including those implied by {@code dependentRequired}. */
     Set<String> required() {
         Set<String> names = new HashSet<>();
         all("required").forEach(list -> list.forEach(name -> names.add(name.asText())));
@@ -102,7 +102,7 @@ record Written(List<Subschema> parts) {
         return names;
     }
 
-    /** Names of fields that are said something of. */
+    /** Returns the names of the declared properties. */
     Set<String> properties() throws MisfitException {
         Set<String> names = new HashSet<>();
         all("properties").forEach(object -> object.fieldNames().forEachRemaining(names::add));
@@ -121,7 +121,7 @@ record Written(List<Subschema> parts) {
         return patterns;
     }
 
-    /** What is said before a keyword comes into force that is about the rest. */
+    /** Returns what may be evaluated before the given unevaluated keyword applies. */
     private List<Evaluated> beforeUnevaluated(String keyword) throws MisfitException {
         List<Evaluated> known = new ArrayList<>(0);
         for (Subschema part : parts) {
@@ -132,7 +132,7 @@ record Written(List<Subschema> parts) {
         return known;
     }
 
-    /** The value of one field. */
+    /** Returns the constraints on one property. */
     Written property(String name) throws MisfitException {
         Written value = ANYTHING;
         for (Subschema part : parts) {
@@ -143,7 +143,7 @@ record Written(List<Subschema> parts) {
                     part.json().path("patternProperties").properties()) {
                 Optional<Boolean> matches = SafePattern.compile(each.getKey())
                         .map(known -> known.matcher(name).find());
-                isNamed |= matches.orElse(true); // What is not understood may match.
+                isNamed |= matches.orElse(true); // An unsupported pattern may match.
                 value = matches.orElse(false) ? value.and(part.at(each.getValue())) : value;
             }
             value = isNamed ? value : value.andIfThere(part, part.json().get("additionalProperties"));
@@ -159,7 +159,7 @@ record Written(List<Subschema> parts) {
         return schema == null ? this : and(part.at(schema));
     }
 
-    /** The values of fields whose names match a pattern that is written here. */
+    /** Returns the constraints on the properties that match one of the declared patterns. */
     Written pattern(String pattern) throws MisfitException {
         Written value = ANYTHING;
         for (Subschema part : parts) {
@@ -168,7 +168,7 @@ record Written(List<Subschema> parts) {
         return value;
     }
 
-    /** The value of a field that nothing here names. */
+    /** Returns the constraints on undeclared properties. */
     Written otherProperty() throws MisfitException {
         Written value = ANYTHING;
         for (Subschema part : parts) {
@@ -181,7 +181,7 @@ record Written(List<Subschema> parts) {
         return value;
     }
 
-    /** How many elements have schemas of their own. */
+    /** Returns the number of leading items that have their own schemas. */
     int ownElements() throws MisfitException {
         int own = parts.stream()
                 .mapToInt(part -> part.json().path("prefixItems").size())

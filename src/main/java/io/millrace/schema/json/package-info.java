@@ -1,6 +1,6 @@
 /**
- * Schemas in JSON Schema, drafts 4 to 2020-12: a library validates; which documents fit one schema and not another is found out here.
- * Loaded with the first such schema. May use schema and common.
+ * JSON Schema support, for drafts 4 to 2020-12. A library validates documents, and this package checks compatibility.
+ * Loaded with the first JSON schema. May use schema and common.
  */
 @NullMarked
 package io.millrace.schema.json;

@@ -7,7 +7,7 @@ import io.millrace.schema.protobuf.ProtoFile.Value;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 
-/** Defaults of fields, as descriptors have them. Stateless. */
+/** Formats field defaults as descriptors store them. Stateless. */
 final class DefaultTexts {
     private DefaultTexts() {}
 
@@ -42,7 +42,7 @@ final class DefaultTexts {
         }
     }
 
-    /** As C writes it: 1 for 1.0. */
+    /** Formats as C does: 1 for 1.0. */
     private static String fraction(String word) {
         return word.endsWith(".0") ? word.substring(0, word.length() - 2) : word;
     }

@@ -26,8 +26,8 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Makes a {@code .proto} file out of a descriptor, which some clients register instead of text. As in Confluent's registry, names are
- * full ones, and maps are the messages that they stand for. Confined to one file.
+ * Converts a descriptor, which some clients register instead of text, to a {@code .proto} file. As in Confluent Schema
+ * Registry, type names are fully qualified and maps appear as their entry messages. Confined to one file.
  */
 final class DescriptorReader {
     private final FileDescriptorProto file;

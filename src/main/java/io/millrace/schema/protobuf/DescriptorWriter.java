@@ -28,8 +28,8 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Makes the descriptor of a file, as {@code protoc} does it, with all names resolved. Messages that maps stand for come behind those
- * that are written, so that the numbers of messages in records fit. Confined to one file.
+ * Builds a file's descriptor with all names resolved, as {@code protoc} does. Map entry messages come after the
+ * declared messages, so that the message indexes in records stay valid. Confined to one file.
  */
 final class DescriptorWriter {
     private final ProtoFile file;
@@ -124,7 +124,7 @@ final class DescriptorWriter {
         return descriptor.build();
     }
 
-    /** One field, or the field of a group, wherever it stands in the message. */
+    /** A field or a group's field, with its declaration order in the message. */
     private record Member(int place, FieldDescriptorProto.Builder field) {}
 
     private void members(String scope, Message message, DescriptorProto.Builder descriptor) throws MisfitException {
@@ -141,7 +141,7 @@ final class DescriptorWriter {
         }
         members.sort(Comparator.comparingInt(Member::place));
         for (Member member : members) {
-            if (member.field().getProto3Optional()) { // It stands alone in a oneof, which makes its presence known.
+            if (member.field().getProto3Optional()) { // A synthetic oneof tracks its presence.
                 member.field().setOneofIndex(descriptor.getOneofDeclCount());
                 descriptor
                         .addOneofDeclBuilder()

@@ -2,7 +2,9 @@ package io.millrace.schema.protobuf;
 
 import com.google.protobuf.Descriptors.FieldDescriptor;
 
-/** Types of fields that have the same bytes for the same value, so that one can be read as the other. */
+/**
+ * Classes of wire-compatible field types. Types in one class encode a value identically, so one can be read as another.
+ */
 enum FieldKind {
     NUMBER,
     SIGNED_NUMBER,

@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Makes the descriptors of fields. Immutable. */
+/** Builds field descriptors. Immutable. */
 final class FieldWriter {
     private static final Map<String, FieldDescriptorProto.Type> SCALARS = Arrays.stream(
                     FieldDescriptorProto.Type.values())
@@ -94,7 +94,7 @@ final class FieldWriter {
                 descriptor::getOptionsBuilder);
     }
 
-    /** The field that holds a group has its name in small letters. */
+    /** Builds the field of a group, which is named after the group in lower case. */
     FieldDescriptorProto.Builder group(String scope, Group group) throws MisfitException {
         String name = group.message().name().toLowerCase(Locale.ROOT);
         FieldDescriptorProto.Builder descriptor = FieldDescriptorProto.newBuilder()
@@ -108,7 +108,7 @@ final class FieldWriter {
         return descriptor;
     }
 
-    /** The message that each entry of a map is on the wire. */
+    /** Builds the entry message that represents a map on the wire. */
     DescriptorProto mapEntry(String scope, Field field) throws MisfitException {
         int comma = field.type().indexOf(',');
         FieldDescriptorProto.Builder key = entryField("key", 1);
@@ -136,7 +136,7 @@ final class FieldWriter {
         return Character.toUpperCase(camel.charAt(0)) + camel.substring(1) + "Entry";
     }
 
-    /** The field's name without underscores, the letters behind them in capitals. */
+    /** Returns the field's default JSON name, in camel case. */
     static String jsonName(String name) {
         StringBuilder json = new StringBuilder(name.length());
         boolean isCapital = false;
@@ -150,7 +150,7 @@ final class FieldWriter {
         return json.toString();
     }
 
-    /** The name of the oneof that an optional field of proto3 stands alone in. */
+    /** Returns the name of the synthetic oneof for a proto3 optional field. */
     static String oneofOf(String field, Message message) {
         Set<String> taken = new HashSet<>();
         message.fields().forEach(each -> taken.add(each.name()));

@@ -24,8 +24,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Files that every schema may import without a reference, as Confluent's registry has it: those of Protobuf itself, {@code google/type}
- * and {@code confluent}. The latter two lie beside this class and are read with their first use.
+ * The files that any schema may import without a reference, as in Confluent Schema Registry: the Protobuf well-known
+ * types, {@code google/type} and {@code confluent}. The last two are classpath resources and are loaded on first use.
  */
 final class KnownFiles {
     private static final Map<String, FileDescriptor> FILES = Stream.of(

@@ -13,7 +13,7 @@ import java.util.Set;
 final class KnownMessages {
     private KnownMessages() {}
 
-    /** Among these messages and those within them. */
+    /** Searches the given messages and their nested messages. */
     static Optional<Descriptor> find(List<Descriptor> messages, String fullName) {
         for (Descriptor message : messages) {
             if (message.getFullName().equals(fullName)) {
@@ -26,7 +26,7 @@ final class KnownMessages {
         return Optional.empty();
     }
 
-    /** In a file and in all that it imports. */
+    /** Searches a file and its transitive imports. */
     static Optional<Descriptor> find(FileDescriptor file, String fullName) {
         Deque<FileDescriptor> open = new ArrayDeque<>(List.of(file));
         Set<String> seen = new HashSet<>();

@@ -10,8 +10,9 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * The way to a message in its file, as it stands in front of each record: how many steps there are, and the place of the message at
- * each, as numbers of variable length with the sign in the lowest bit. One step to the first message is a single 0. Stateless.
+ * Reads and writes the message indexes that precede each Protobuf payload and locate its message type in the file: a
+ * count, then the index at each nesting level, all as zigzag varints. The first message is abbreviated to a single 0.
+ * Stateless.
  */
 final class MessageIndexes {
     private static final int MAX_STEPS = 50;
@@ -19,10 +20,10 @@ final class MessageIndexes {
 
     private MessageIndexes() {}
 
-    /** Reads the way and leaves the buffer behind it. */
+    /** Reads the indexes and advances the buffer past them. */
     static Descriptor read(FileDescriptor file, ByteBuffer bytes) throws MisfitException {
         int first = varint(bytes);
-        // Clients in .NET once wrote them without a sign, so that a count is odd and looks negative.
+        // Old .NET clients wrote plain varints, in which an odd count looks negative when decoded as zigzag.
         boolean hasSigns = (first & 1) == 0;
         int count = Math.max(1, number(first, hasSigns));
         if (count > MAX_STEPS) {

@@ -13,13 +13,13 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Reads messages from JSON and says what does not fit. Fields may have their name in the file or the one in JSON, numbers may be text,
- * null is as good as nothing. Confined to one encoding.
+ * Parses messages from JSON and reports mismatches. Accepts both declared and JSON field names, accepts numbers as
+ * strings, and treats null as absent. Confined to one encoding.
  */
 final class MessageJsonReader {
     private final WellKnownReader wellKnown;
 
-    /** @param file where the messages in {@code Any} are looked for */
+    /** @param file the file in which the types of {@code Any} values are resolved */
     MessageJsonReader(FileDescriptor file) {
         this.wellKnown = new WellKnownReader(this, file);
     }
@@ -115,7 +115,7 @@ final class MessageJsonReader {
         return complete(message);
     }
 
-    /** The message, unless it lacks what proto2 requires. */
+    /** Builds the message, or throws if required proto2 fields are missing. */
     static Message complete(DynamicMessage.Builder message) throws MisfitException {
         if (!message.isInitialized()) {
             throw new MisfitException("required fields are missing: " + Names.list(message.findInitializationErrors()));

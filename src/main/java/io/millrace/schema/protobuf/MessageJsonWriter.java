@@ -17,23 +17,23 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Writes messages as JSON. The typed form is Protobuf's own mapping: names in camel case, 64-bit integers as text. The plain form has
- * names as the file has them, and numbers as numbers, so that a filter can compare them. Fields that cannot say whether they are set are
- * always there. Confined to one decoding.
+ * Writes messages as JSON. The typed form is Protobuf's standard mapping, with camel-case names and 64-bit integers as
+ * strings. The plain form uses the declared names and JSON numbers, so that filters can compare them. Fields without
+ * presence are always written. Confined to one decoding.
  */
 final class MessageJsonWriter {
     private final JsonGenerator json;
     private final boolean plain;
     private final WellKnownWriter wellKnown;
 
-    /** @param file where the messages in {@code Any} are looked for */
+    /** @param file the file in which the types of {@code Any} values are resolved */
     MessageJsonWriter(JsonGenerator json, JsonForm form, FileDescriptor file) {
         this.json = json;
         this.plain = form == JsonForm.PLAIN;
         this.wellKnown = new WellKnownWriter(json, this, file);
     }
 
-    /** @param typeName what the object says of its type, if anything */
+    /** @param typeName the type name to include in the object, if any */
     void write(Message message, Optional<String> typeName) throws IOException {
         if (typeName.isEmpty() && wellKnown.write(message)) {
             return;
@@ -74,7 +74,7 @@ final class MessageJsonWriter {
     private void writeMap(FieldDescriptor field, List<?> entries) throws IOException {
         FieldDescriptor key = field.getMessageType().findFieldByNumber(1);
         FieldDescriptor value = field.getMessageType().findFieldByNumber(2);
-        Map<String, Object> values = new LinkedHashMap<>(); // Of entries with the same key the last one counts.
+        Map<String, Object> values = new LinkedHashMap<>(); // For duplicate keys, the last entry wins.
         for (Object each : entries) {
             Message entry = (Message) each;
             values.put(keyText(key, entry.getField(key)), entry.getField(value));
@@ -127,7 +127,7 @@ final class MessageJsonWriter {
     private void constant(EnumValueDescriptor value) throws IOException {
         if (value.getType().getFullName().equals("google.protobuf.NullValue")) {
             json.writeNull();
-        } else if (value.getIndex() < 0) { // Written by somebody whose schema has more of them.
+        } else if (value.getIndex() < 0) { // The writer's schema has enum values that this one lacks.
             json.writeNumber(value.getNumber());
         } else {
             json.writeString(value.getName());

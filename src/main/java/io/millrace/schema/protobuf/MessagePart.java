@@ -4,9 +4,9 @@ import io.millrace.schema.Cell;
 import io.millrace.schema.MisfitException;
 import io.millrace.schema.Shape;
 
-/** What a part of a message is among columns, and how its values get there. Immutable. */
+/** The column shape of a part of a Protobuf message, and the reader for its values. Immutable. */
 record MessagePart(Shape shape, Reader reader) {
-    /** Hands over one value, as Protobuf's descriptors give it. Stateless. */
+    /** Writes one value, as returned by Protobuf reflection, to its cell. Stateless. */
     @FunctionalInterface
     interface Reader {
         void read(Object value, Cell cell, int level) throws MisfitException;

@@ -13,19 +13,19 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** Takes messages of one type apart into columns. */
+/** Converts Protobuf messages of one type to columns. */
 final class MessageRows implements RowFormat {
     private final Descriptor type;
     private final FileDescriptor file;
     private final boolean hasIndexes;
 
-    /** Made when it is needed; several threads may make the same. */
+    /** Initialized lazily. A race is benign, because all threads compute the same value. */
     private volatile @Nullable MessagePart root;
 
     /**
-     * Rows for a message of a file.
+     * Creates the row format for a message type.
      *
-     * @param hasIndexes whether the way to the message stands in front of its bytes
+     * @param hasIndexes whether message indexes precede the message bytes
      */
     MessageRows(Descriptor type, FileDescriptor file, boolean hasIndexes) {
         this.type = type;

@@ -28,21 +28,21 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Finds the columns for a message. Messages that contain themselves, and those whose content is open, become JSON. Confined to one look at a
- * schema.
+ * Maps a message type to columns. Recursive messages and those with dynamic content are stored as JSON. Confined to one
+ * traversal of a schema.
  */
 final class MessageShapes {
-    /** Digits of the largest number of 64 bits without a sign. */
+    /** Holds the largest unsigned 64-bit integer. */
     private static final Decimal UNSIGNED = new Decimal(20, 0);
 
     private static final long MICROS_IN_SECOND = 1_000_000;
-    /** With room for what is below a second. */
+    /** Leaves headroom for the nanos field. */
     private static final long MOST_SECONDS = Long.MAX_VALUE / MICROS_IN_SECOND - 3_000;
 
     private final FileDescriptor file;
     private final ColumnBudget budget = new ColumnBudget();
 
-    /** The types around the one at hand. */
+    /** The types that enclose the current one. */
     private final Deque<Descriptor> path = new ArrayDeque<>();
 
     MessageShapes(FileDescriptor file) {
@@ -128,7 +128,7 @@ final class MessageShapes {
         MessagePart keys = single(keyField);
         MessagePart values = single(valueField);
         return new MessagePart(new Entries(keys.shape(), values.shape()), (value, cell, level) -> {
-            Map<Object, Object> entries = new LinkedHashMap<>(); // Of entries with the same key the last one counts.
+            Map<Object, Object> entries = new LinkedHashMap<>(); // For duplicate keys, the last entry wins.
             for (Object each : (List<?>) value) {
                 entries.put(((Message) each).getField(keyField), ((Message) each).getField(valueField));
             }
@@ -183,7 +183,7 @@ final class MessageShapes {
         }
     }
 
-    /** Somebody whose schema has more constants may have written one that has only a number here. */
+    /** An enum value that only the writer's schema defines is stored as its number. */
     private static byte[] constant(EnumValueDescriptor value) {
         return text(value.getIndex() < 0 ? Integer.toString(value.getNumber()) : value.getName());
     }

@@ -4,11 +4,11 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
-/** Ranges of numbers that do not overlap. Confined to one check. */
+/** A set of disjoint integer ranges. Confined to one check. */
 final class NumberRanges {
     private final NavigableMap<Integer, Integer> lastByFirst = new TreeMap<>();
 
-    /** Adds a range; false, and nothing else, when some of its numbers are taken. */
+    /** Adds a range. Returns false and changes nothing if it overlaps an existing one. */
     boolean add(int first, int last) {
         return isFree(first, last) && lastByFirst.put(first, last) == null;
     }

@@ -9,9 +9,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 
-/** Options of descriptors as they are written in files. Custom ones, of which a descriptor does not say the names, are left out. Stateless. */
+/**
+ * Converts descriptor options to their source form. Custom options are omitted, because a descriptor does not contain
+ * their names. Stateless.
+ */
 final class OptionReader {
-    /** Confluent's registry writes options by their numbers, but for these. */
+    /** Confluent Schema Registry orders options by field number, except for these. */
     private static final Map<String, Integer> PLACES = Map.of("optimize_for", 275, "jstype", 25);
 
     private OptionReader() {}

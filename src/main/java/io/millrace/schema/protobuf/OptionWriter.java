@@ -12,13 +12,13 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Sets options in descriptors. Those that Protobuf knows get their value; others stay as they are written, since nothing here depends on
- * them. Stateless.
+ * Sets options in descriptors. Built-in options get their value. Custom options stay uninterpreted, because nothing
+ * here depends on them. Stateless.
  */
 final class OptionWriter {
     private OptionWriter() {}
 
-    /** @param target makes the message of the options, which is not there where there are none */
+    /** @param target creates the options message lazily, so that it is absent if there are no options */
     static void write(List<Option> options, Supplier<? extends Message.Builder> target) throws MisfitException {
         for (Option option : options) {
             Message.Builder message = target.get();

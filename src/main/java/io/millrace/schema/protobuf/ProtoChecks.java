@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** What {@code protoc} forbids and Protobuf's library does not look at. Confined to one file. */
+/** Enforces the rules that {@code protoc} checks and the Protobuf library does not. Confined to one file. */
 final class ProtoChecks {
     private static final int FIRST_INTERNAL = 19_000;
     private static final int LAST_INTERNAL = 19_999;
@@ -114,7 +114,7 @@ final class ProtoChecks {
                 "a proto2 enum cannot be used in proto3");
     }
 
-    /** Constants are names beside their enum, not within it. */
+    /** Enum values are scoped as siblings of their enum, not as its children. */
     private void enums(List<EnumDescriptor> enums) throws MisfitException {
         Set<String> names = new HashSet<>();
         for (EnumDescriptor enumeration : enums) {

@@ -3,10 +3,11 @@ package io.millrace.schema.protobuf;
 import java.util.List;
 
 /**
- * A {@code .proto} file as it is written, without comments: names are not resolved, and everything stands in its order. Immutable.
+ * The syntax tree of a {@code .proto} file. Comments are dropped, names are unresolved, and source order is preserved.
+ * Immutable.
  *
- * @param syntax {@code proto2}, {@code proto3}, an edition such as {@code 2023}, or empty when the file does not say it
- * @param packageName empty for none
+ * @param syntax {@code proto2}, {@code proto3}, an edition such as {@code 2023}, or empty if the file declares none
+ * @param packageName empty if there is none
  */
 record ProtoFile(
         String syntax,
@@ -21,14 +22,14 @@ record ProtoFile(
     static final String PROTO2 = "proto2";
     static final String PROTO3 = "proto3";
 
-    /** The largest number of a field. */
+    /** The largest field number. */
     static final int MAX_NUMBER = (1 << 29) - 1;
 
     boolean hasEdition() {
         return !syntax.isEmpty() && Character.isDigit(syntax.charAt(0));
     }
 
-    /** Another file whose types are used. */
+    /** An import statement. */
     record Import(String path, Kind kind) {
         enum Kind {
             PLAIN,
@@ -37,18 +38,18 @@ record ProtoFile(
         }
     }
 
-    /** @param name with the parentheses that it is written with */
+    /** @param name the option name, including any parentheses */
     record Option(String name, Value value) {}
 
-    /** What an option is set to. */
+    /** An option value. */
     sealed interface Value {
-        /** Text in quotes. */
+        /** A string literal. */
         record Text(String text) implements Value {}
 
-        /** A number, with its sign, or the name of a constant. */
+        /** A signed number or an identifier. */
         record Word(String word) implements Value {}
 
-        /** A message in braces, its fields in their order. */
+        /** A message literal in braces, with its fields in source order. */
         record Fields(List<Option> fields) implements Value {}
 
         record Elements(List<Value> values) implements Value {}
@@ -67,8 +68,8 @@ record ProtoFile(
             List<Enumeration> enums) {}
 
     /**
-     * @param label as it is written, or empty
-     * @param place among the fields of the message, which groups and those in {@code oneof} are counted with
+     * @param label the label as written, or empty
+     * @param place the declaration order in the message, counting groups and {@code oneof} members
      */
     record Field(String label, String type, String name, int number, List<Option> options, int place) {
         boolean isMap() {
@@ -78,10 +79,10 @@ record ProtoFile(
 
     record Oneof(String name, List<Option> options, List<Field> fields, List<Group> groups) {}
 
-    /** A field and the message that it holds, in one. */
+    /** A group, which declares a field and its message type together. */
     record Group(String label, int number, Message message, List<Option> options, int place) {}
 
-    /** What may not be used, as one statement says it. */
+    /** One {@code reserved} statement. */
     record Reserved(List<Range> ranges, List<String> names) {}
 
     record ExtensionRange(List<Range> ranges, List<Option> options) {}

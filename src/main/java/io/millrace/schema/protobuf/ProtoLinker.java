@@ -11,11 +11,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Puts a file together with those that it imports. Stateless. */
+/** Links a file with its imports. Stateless. */
 final class ProtoLinker {
     private ProtoLinker() {}
 
-    /** @param referenced files that were handed in with this one, by the paths that imports have */
+    /** @param referenced the referenced files by import path */
     static FileDescriptor link(String path, ProtoFile file, Map<String, FileDescriptor> referenced)
             throws MisfitException {
         List<FileDescriptor> imported = new ArrayList<>();

@@ -23,8 +23,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * The same file with full names of types, fields and constants by their numbers, options and imports by their names. Messages keep their
- * order: records count them. Confined to one file.
+ * Normalizes a file: qualifies type names, sorts fields and enum values by number, and sorts options and imports by
+ * name. Messages keep their order, because message indexes depend on it. Confined to one file.
  */
 final class ProtoNormalForm {
     private static final Comparator<Range> BY_NUMBER = Comparator.comparingInt(Range::first);

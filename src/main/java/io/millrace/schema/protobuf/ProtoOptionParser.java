@@ -7,7 +7,7 @@ import io.millrace.schema.protobuf.ProtoTokens.Kind;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reads names and options of {@code .proto} files. Confined to one parse. */
+/** Parses names and options in {@code .proto} files. Confined to one parse. */
 final class ProtoOptionParser {
     private static final int MAX_DEPTH = 50;
 
@@ -26,12 +26,12 @@ final class ProtoOptionParser {
         return name.toString();
     }
 
-    /** A name that may begin with a point, which makes it a full one. */
+    /** Parses a type name. A leading dot makes it fully qualified. */
     String typeName() throws MisfitException {
         return (tokens.skip(".") ? "." : "") + dottedName("a type name");
     }
 
-    /** {@code option NAME = VALUE;} */
+    /** Parses {@code option NAME = VALUE;}. */
     Option statement() throws MisfitException {
         tokens.advance();
         Option option = option();
@@ -39,7 +39,7 @@ final class ProtoOptionParser {
         return option;
     }
 
-    /** Options in brackets, where there are any. */
+    /** Parses the options in brackets, if there are any. */
     List<Option> inBrackets() throws MisfitException {
         List<Option> options = new ArrayList<>();
         if (tokens.skip("[")) {
@@ -69,7 +69,7 @@ final class ProtoOptionParser {
     private Value value() throws MisfitException {
         if (tokens.kind() == Kind.TEXT) {
             StringBuilder text = new StringBuilder();
-            while (tokens.kind() == Kind.TEXT) { // Texts that follow each other are one.
+            while (tokens.kind() == Kind.TEXT) { // Adjacent string literals are concatenated.
                 text.append(tokens.take(Kind.TEXT, "text"));
             }
             return new Value.Text(text.toString());
@@ -103,7 +103,10 @@ final class ProtoOptionParser {
         return new Value.Elements(values);
     }
 
-    /** A message in Protobuf's text format; commas and semicolons between fields are optional there, and so is a colon before a brace. */
+    /**
+     * Parses a message in Protobuf text format, where separators between fields and the colon before a brace are
+     * optional.
+     */
     private Value fields() throws MisfitException {
         String end = tokens.is("{") ? "}" : ">";
         tokens.advance();

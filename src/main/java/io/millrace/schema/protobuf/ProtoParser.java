@@ -12,7 +12,7 @@ import io.millrace.schema.protobuf.ProtoTokens.Kind;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reads the text of a {@code .proto} file: proto2, proto3 or an edition. Confined to one parse. */
+/** Parses a {@code .proto} file in proto2, proto3 or editions syntax. Confined to one parse. */
 final class ProtoParser {
     private final ProtoTokens tokens;
     private final ProtoOptionParser options;

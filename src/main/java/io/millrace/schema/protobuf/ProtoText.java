@@ -20,11 +20,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Writes a {@code .proto} file in the one form that Confluent's registry stores, byte for byte, so that a schema that was registered
- * there is found again here: what is of a kind stands together, in a fixed order of kinds, with an empty line in front. Immutable.
+ * Prints a {@code .proto} file in the canonical form of Confluent Schema Registry, byte for byte, so that a schema
+ * registered there is found by a lookup here. Declarations are grouped by kind in a fixed order, and a blank line
+ * precedes each group. Immutable.
  */
 final class ProtoText {
-    /** Whether options stay in their order; otherwise the default and the name in JSON go last. */
+    /** Whether options keep their order. Otherwise {@code default} and {@code json_name} go last. */
     private final boolean keepsOptions;
 
     private ProtoText(boolean keepsOptions) {
@@ -35,7 +36,7 @@ final class ProtoText {
         return new ProtoText(false).file(file);
     }
 
-    /** The text of a normal form, whose options are sorted. */
+    /** Prints a normalized file, whose options are already sorted. */
     static String ofNormalForm(ProtoFile file) {
         return new ProtoText(true).file(file);
     }
@@ -64,7 +65,7 @@ final class ProtoText {
         return text.toString();
     }
 
-    /** An empty line and the parts; nothing where there are none. */
+    /** Appends a blank line and the parts, or nothing if there are none. */
     private static void section(StringBuilder text, List<String> parts) {
         if (!parts.isEmpty()) {
             text.append('\n');
@@ -76,7 +77,7 @@ final class ProtoText {
         section(text, parts.stream().map(ProtoText::indented).toList());
     }
 
-    /** Every line, also an empty one, moves to the right. */
+    /** Indents every line, including blank ones. */
     private static String indented(String part) {
         return part.lines().map(line -> "  " + line + "\n").collect(Collectors.joining());
     }
@@ -219,7 +220,7 @@ final class ProtoText {
         return "option " + ProtoValues.assignment(option) + ";\n";
     }
 
-    /** Several options take a line each. */
+    /** Multiple options are printed one per line. */
     private static String brackets(List<Option> options) {
         if (options.isEmpty()) {
             return "";

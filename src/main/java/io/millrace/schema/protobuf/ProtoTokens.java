@@ -4,7 +4,7 @@ import io.millrace.schema.MisfitException;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 
-/** The words of a {@code .proto} file, one after the other, without comments. Confined to one parse. */
+/** Tokenizes a {@code .proto} file, skipping comments. Confined to one parse. */
 final class ProtoTokens {
     enum Kind {
         NAME,
@@ -33,17 +33,17 @@ final class ProtoTokens {
         return kind;
     }
 
-    /** The present word; the text itself where it stands in quotes. */
+    /** Returns the current token, or its value if it is a string literal. */
     String word() {
         return word;
     }
 
-    /** Whether the present word is this name or symbol. */
+    /** Returns whether the current token is the given identifier or symbol. */
     boolean is(String expected) {
         return kind != Kind.TEXT && kind != Kind.END && word.equals(expected);
     }
 
-    /** Goes on when the present word is this one. */
+    /** Consumes the current token if it is the expected one. */
     boolean skip(String expected) throws MisfitException {
         boolean found = is(expected);
         if (found) {
@@ -58,7 +58,7 @@ final class ProtoTokens {
         }
     }
 
-    /** Gives the present word, when it is of this kind, and goes on. */
+    /** Consumes and returns the current token, which must be of the given kind. */
     String take(Kind wanted, String what) throws MisfitException {
         if (kind != wanted) {
             throw unexpected(what);
@@ -73,7 +73,7 @@ final class ProtoTokens {
                 + (kind == Kind.END ? "the end of the file" : "\"" + word + "\""));
     }
 
-    /** Something is wrong at the present word. */
+    /** Creates an error at the position of the current token. */
     MisfitException fault(String problem) {
         return new MisfitException("line " + wordLine + ", column " + wordColumn + ": " + problem);
     }
@@ -147,7 +147,7 @@ final class ProtoTokens {
         return each >= '0' && each <= '9';
     }
 
-    /** Letters and digits; in numbers points and the signs of exponents, too. */
+    /** Scans letters and digits, and in numbers also decimal points and exponent signs. */
     private String run(boolean isNumber) {
         int start = position;
         boolean isHexadecimal = isNumber && source.regionMatches(true, start, "0x", 0, 2);

@@ -16,7 +16,7 @@ import io.millrace.schema.protobuf.ProtoTokens.Kind;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reads messages, enums and extensions of {@code .proto} files. Confined to one parse. */
+/** Parses messages, enums and extensions in {@code .proto} files. Confined to one parse. */
 final class ProtoTypeParser {
     private static final int MAX_DEPTH = 50;
 
@@ -58,7 +58,7 @@ final class ProtoTypeParser {
         return message;
     }
 
-    /** Reads one statement of a message; returns the place of the next field. */
+    /** Parses one statement of a message, and returns the declaration index of the next field. */
     private int statement(Message message, int place) throws MisfitException {
         if (tokens.skip(";")) {
             return place;
@@ -103,7 +103,7 @@ final class ProtoTypeParser {
         return place;
     }
 
-    /** A field or a group. */
+    /** Parses a field or a group. */
     private int member(List<Field> fields, List<Group> groups, int place) throws MisfitException {
         String label = "";
         if (tokens.is("optional") || tokens.is("required") || tokens.is("repeated")) {
@@ -130,7 +130,7 @@ final class ProtoTypeParser {
     private String mapType() throws MisfitException {
         String name = options.typeName();
         if (!tokens.skip("<")) {
-            return name; // A message may be called map.
+            return name; // A message type may be named "map".
         }
         String key = options.typeName();
         tokens.expect(",");
@@ -155,7 +155,10 @@ final class ProtoTypeParser {
         return (int) number;
     }
 
-    /** In decimal, octal or hexadecimal digits; {@link Long#MAX_VALUE}, which nothing takes, for anything else. */
+    /**
+     * Parses a decimal, octal or hexadecimal integer. Anything else returns {@link Long#MAX_VALUE}, which fails every
+     * range check.
+     */
     private static long wholeNumber(String word) {
         try {
             return word.isEmpty() ? Long.MAX_VALUE : Long.decode(word);

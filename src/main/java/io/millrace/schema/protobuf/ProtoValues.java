@@ -5,7 +5,7 @@ import io.millrace.schema.protobuf.ProtoFile.Value;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Writes what options are set to. Stateless. */
+/** Prints option values. Stateless. */
 final class ProtoValues {
     private static final String ESCAPED = "\u0007\b\f\n\r\t\u000b\\'\"";
     private static final String ESCAPES = "abfnrtv\\'\"";

@@ -13,7 +13,9 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** Makes schemas out of {@code .proto} files, or of descriptors in Base64, which some clients register. Stateless. */
+/**
+ * Parses Protobuf schemas from {@code .proto} text or from Base64 descriptors, which some clients register. Stateless.
+ */
 public final class ProtobufParser {
     private static final Pattern BASE64 = Pattern.compile("[A-Za-z0-9+/\\s]{4,}={0,2}\\s*");
     private static final String PATH = "default";
@@ -21,9 +23,9 @@ public final class ProtobufParser {
     private ProtobufParser() {}
 
     /**
-     * The schema of a text.
+     * Parses a schema.
      *
-     * @param strict whether everything must be as {@code protoc} wants it
+     * @param strict whether to enforce the rules of {@code protoc}
      */
     public static ParsedSchema parse(SchemaText text, ReferenceLookup lookup, boolean strict) throws MisfitException {
         Map<String, FileDescriptor> referenced = new HashMap<>();

@@ -13,9 +13,9 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * Whether one file reads what another one wrote, by the rules of Confluent's registry: fields are the same by their numbers, and
- * messages by their names. Where those rules let something through that would be lost (a list of numbers that becomes one, a field that
- * becomes required), it is a problem here. Confined to one comparison.
+ * Checks Protobuf compatibility by the rules of Confluent Schema Registry: fields are matched by number and messages by
+ * name. It also rejects changes that those rules allow but that lose data, such as a repeated numeric field becoming
+ * singular or a field becoming required. Confined to one comparison.
  */
 final class ProtobufRules {
     private static final int MOST_PROBLEMS = 20;
@@ -73,7 +73,7 @@ final class ProtobufRules {
         }
     }
 
-    /** The name without the package, which may differ between files that are imported. */
+    /** Returns the name without the package, which may differ between imported files. */
     private static String localName(Descriptor message) {
         String packageName = message.getFile().getPackage();
         return packageName.isEmpty()
@@ -107,7 +107,7 @@ final class ProtobufRules {
         return localName(field.getContainingType()) + "." + field.getName() + " (number " + field.getNumber() + ")";
     }
 
-    /** Whoever reads a oneof without one of its members sees nothing set; only a oneof that is gone as a whole is no surprise. */
+    /** A reader whose oneof lacks a member sees the oneof as unset. Only removing the whole oneof is allowed. */
     private static boolean losesMember(Descriptor reader, FieldDescriptor written) {
         OneofDescriptor oneof = written.getRealContainingOneof();
         return oneof != null
@@ -117,7 +117,7 @@ final class ProtobufRules {
                                 .anyMatch(member -> reader.findFieldByNumber(member.getNumber()) != null));
     }
 
-    /** Fields that could be set together must not exclude each other all of a sudden. */
+    /** Fields that could be set together must not become mutually exclusive. */
     private void oneof(OneofDescriptor oneof, Descriptor writer) {
         long groups = oneof.getFields().stream()
                 .map(field -> writer.findFieldByNumber(field.getNumber()))

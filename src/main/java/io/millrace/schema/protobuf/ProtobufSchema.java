@@ -27,9 +27,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** A schema in Protobuf: a file of messages. A record is one of them, the first unless it says otherwise. */
+/**
+ * A parsed Protobuf schema: a file of messages. A record holds the first message unless its message indexes select
+ * another.
+ */
 final class ProtobufSchema implements ParsedSchema {
-    /** Names the message in JSON where it is not the first one. */
+    /** The JSON property that names the message type if it is not the first one. */
     private static final String TYPE = "@type";
 
     private final ProtoFile file;
@@ -38,7 +41,7 @@ final class ProtobufSchema implements ParsedSchema {
     private final Map<String, FileDescriptor> referenced;
     private final String canonical;
 
-    /** By their messages; made when the first record of each is taken apart. */
+    /** The row formats by message type, created on first use. */
     private final Map<Descriptor, RowFormat> rows = new ConcurrentHashMap<>();
 
     private final Map<Descriptor, RowFormat> rowsWithoutIndexes = new ConcurrentHashMap<>();
@@ -117,7 +120,7 @@ final class ProtobufSchema implements ParsedSchema {
         }
     }
 
-    /** Where no way to a message is in front, the record is one of the first, as KafkaJS writes it. */
+    /** A payload without message indexes, as KafkaJS writes it, holds the first message. */
     @Override
     public RowFormat rows(FramedPayload framed) throws MisfitException {
         ByteBuffer indexes = framed.headerIndexes();
@@ -142,7 +145,7 @@ final class ProtobufSchema implements ParsedSchema {
         return text.complete();
     }
 
-    /** KafkaJS's client for registries writes no way to the message: it knows the first one only. */
+    /** The KafkaJS registry client writes no message indexes, because it supports only the first message. */
     private Optional<String> withoutIndexes(ByteBuffer payload, JsonForm form) {
         if (linked.getMessageTypes().isEmpty()) {
             return Optional.empty();
@@ -180,7 +183,7 @@ final class ProtobufSchema implements ParsedSchema {
         }
     }
 
-    /** The message that the value names, which then forgets it; the first one without a name. */
+    /** Returns the message type that the value names, and removes that property. Defaults to the first message. */
     private Descriptor messageOf(JsonNode value) throws MisfitException {
         if (linked.getMessageTypes().isEmpty()) {
             throw new MisfitException("the schema defines no message");

@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A Protobuf record whose schema nobody has: its fields by their numbers. Integers may be of any type, and bytes are text, a message or
- * just bytes, whichever they can be. Stateless.
+ * Decodes a Protobuf payload without its schema, keyed by field number. Integer types are ambiguous, and
+ * length-delimited fields are shown as text, a message or bytes, whichever fits first. Stateless.
  */
 public final class RawFields {
     private static final int MAX_DEPTH = 20;
@@ -22,7 +22,7 @@ public final class RawFields {
 
     private RawFields() {}
 
-    /** The fields as JSON; empty when the bytes are no Protobuf. */
+    /** Returns the fields as JSON, or empty if the bytes are not Protobuf. */
     public static Optional<String> json(FramedPayload framed) {
         ByteBuffer payload = framed.payload().duplicate();
         if (framed.headerIndexes() == null && !skipIndexes(payload)) {
@@ -41,7 +41,7 @@ public final class RawFields {
         }
     }
 
-    /** Small numbers, as many as the first one says. */
+    /** Skips the message indexes: a count followed by that many single-byte values. */
     private static boolean skipIndexes(ByteBuffer payload) {
         if (!payload.hasRemaining()) {
             return false;

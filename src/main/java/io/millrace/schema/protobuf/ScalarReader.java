@@ -13,14 +13,14 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.Base64;
 
-/** Reads numbers, texts, bytes and constants of enums from JSON. Stateless. */
+/** Reads numbers, strings, bytes and enum values from JSON. Stateless. */
 final class ScalarReader {
     private static final BigInteger MAX_UINT32 = BigInteger.ONE.shiftLeft(32).subtract(BigInteger.ONE);
     private static final BigInteger MAX_UINT64 = BigInteger.ONE.shiftLeft(64).subtract(BigInteger.ONE);
 
     private ScalarReader() {}
 
-    /** Keys of maps are text in JSON, whatever they are. */
+    /** Map keys of every type are strings in JSON. */
     static Object key(FieldDescriptor field, String key) throws MisfitException {
         if (field.getType() == FieldDescriptor.Type.BOOL) {
             if (!key.equals("true") && !key.equals("false")) {
@@ -86,7 +86,7 @@ final class ScalarReader {
         }
     }
 
-    /** In Base64, of either alphabet. */
+    /** Accepts both standard and URL-safe Base64. */
     private static ByteString bytes(JsonNode value) throws MisfitException {
         expect(value.isTextual(), "Base64-encoded bytes", value);
         try {
@@ -99,7 +99,7 @@ final class ScalarReader {
 
     private static EnumValueDescriptor constant(EnumDescriptor type, JsonNode value) throws MisfitException {
         if (value.isNull()) {
-            return type.getValues().get(0); // The one constant of NullValue; others are not asked.
+            return type.getValues().get(0); // The only value of NullValue. Other enums do not get here with null.
         }
         if (value.isInt()) {
             EnumValueDescriptor known = type.findValueByNumber(value.intValue());

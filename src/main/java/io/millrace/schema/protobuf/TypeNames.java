@@ -13,9 +13,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The messages and enums that the types of a file can name, by their full names. Filled once, then only read. */
+/**
+ * The symbol table of the messages and enums visible to a file, by fully qualified name. Read-only after construction.
+ */
 final class TypeNames {
-    /** @param fullName with a point in front */
+    /** @param fullName the name with a leading dot */
     record Named(String fullName, FieldDescriptorProto.Type type) {}
 
     private final Map<String, FieldDescriptorProto.Type> types = new HashMap<>();
@@ -28,7 +30,7 @@ final class TypeNames {
         add(scope, file.messages(), file.enums());
     }
 
-    /** What a file has, and what it imports for those who import it. */
+    /** Adds a file's types and those of its public imports. */
     private void add(FileDescriptor file) {
         addPackage(file.getPackage());
         file.getMessageTypes().forEach(this::add);
@@ -65,9 +67,9 @@ final class TypeNames {
     }
 
     /**
-     * The type that a name means at some place: the innermost one.
+     * Resolves a type name, starting from the innermost scope.
      *
-     * @param scope the full name of the message around, or the package
+     * @param scope the full name of the enclosing message, or the package
      */
     Optional<Named> resolve(String scope, String name) {
         if (name.startsWith(".")) {
@@ -78,7 +80,7 @@ final class TypeNames {
         String around = scope;
         while (!around.isEmpty()) {
             Optional<Named> found = find(around + "." + name);
-            // Whoever has the first part of the name must have the rest of it, too.
+            // The scope that defines the first component must also define the rest of the name.
             if (found.isPresent() || (end >= 0 && hasInside(around + "." + first))) {
                 return found;
             }

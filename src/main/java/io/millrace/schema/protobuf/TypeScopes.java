@@ -1,6 +1,6 @@
 package io.millrace.schema.protobuf;
 
-/** Full names of what is declared in a package or a message. Stateless. */
+/** Builds the fully qualified names of declarations in a package or message. Stateless. */
 final class TypeScopes {
     private TypeScopes() {}
 

@@ -18,7 +18,10 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.Map;
 
-/** Reads the messages that have a JSON of their own, as {@link WellKnownWriter} writes them. Confined to one encoding. */
+/**
+ * Reads the well-known types that have a special JSON mapping, as {@link WellKnownWriter} writes them. Confined to one
+ * encoding.
+ */
 final class WellKnownReader {
     private static final BigDecimal NANOS = BigDecimal.valueOf(1_000_000_000L);
     private static final BigDecimal MAX_SECONDS = BigDecimal.valueOf(315_576_000_000L);
@@ -31,7 +34,7 @@ final class WellKnownReader {
         this.file = file;
     }
 
-    /** Whether null is a value of this field, and not the same as leaving it out. */
+    /** Returns whether null is a value of this field rather than its absence. */
     boolean takesNull(FieldDescriptor field) {
         return switch (field.getJavaType()) {
             case MESSAGE -> field.getMessageType().getFullName().equals("google.protobuf.Value");
@@ -40,7 +43,10 @@ final class WellKnownReader {
         };
     }
 
-    /** Reads the message if it is one of these. A time may also be given as the fields that it has. */
+    /**
+     * Reads the message if it is a well-known type. A timestamp or duration may also be given as an object of its
+     * fields.
+     */
     boolean read(Message.Builder message, JsonNode value) throws MisfitException {
         String name = message.getDescriptorForType().getFullName();
         if (!WellKnownWriter.hasOwnJson(name)) {

@@ -16,7 +16,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Writes the messages that have a JSON of their own: times, wrapped values, any value and so on. Confined to one decoding. */
+/**
+ * Writes the well-known types that have a special JSON mapping, such as timestamps, wrappers and {@code Any}. Confined
+ * to one decoding.
+ */
 final class WellKnownWriter {
     static final Set<String> WRAPPERS = Set.of(
             "google.protobuf.DoubleValue",
@@ -39,7 +42,7 @@ final class WellKnownWriter {
         this.file = file;
     }
 
-    /** Writes the message if it is one of these. */
+    /** Writes the message if it is a well-known type. */
     boolean write(Message message) throws IOException {
         String name = message.getDescriptorForType().getFullName();
         if (!name.startsWith("google.protobuf.")) {
@@ -78,7 +81,7 @@ final class WellKnownWriter {
         return ((Number) field(message, number)).longValue();
     }
 
-    /** What is no moment of ISO's is shown as the fields that it has. */
+    /** A timestamp outside the ISO range is written as an object of its fields. */
     private boolean timestamp(long seconds, long nanos) throws IOException {
         try {
             json.writeString(Instant.ofEpochSecond(seconds, nanos).toString());

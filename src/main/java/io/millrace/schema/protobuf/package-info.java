@@ -1,6 +1,6 @@
 /**
- * Schemas in Protobuf: the text of {@code .proto} files becomes descriptors, which Google's library links and reads records with. Loaded
- * with the first such schema. May use schema and common.
+ * Protobuf support. Parses {@code .proto} text into descriptors, which Google's library links and uses to read records.
+ * Loaded with the first Protobuf schema. May use schema and common.
  */
 @NullMarked
 package io.millrace.schema.protobuf;

@@ -8,8 +8,7 @@ import java.util.stream.Stream;
 /**
  * The offsets of one partition that a commit added to a table. Immutable.
  *
- * @param leaderEpoch the leader epoch of the last record read, or -1 if there was none; identifies a log that was
- *     truncated and diverged
+ * @param leaderEpoch the leader epoch of the last record read, or -1 if there was none
  */
 public record OffsetRange(int partition, long fromInclusive, long toExclusive, int leaderEpoch) {
     /** For each partition, the smallest range that covers all of the given ones. */
