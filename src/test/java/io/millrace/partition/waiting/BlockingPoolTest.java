@@ -57,6 +57,6 @@ class BlockingPoolTest {
         Future<String> late = pool.run(() -> "done");
 
         assertThat(late.failed()).isTrue();
-        assertThat(late.cause()).isInstanceOf(RejectedExecutionException.class).hasMessageContaining("stopping");
+        assertThat(late.cause()).isInstanceOf(RejectedExecutionException.class).hasMessageContaining("shutting down");
     }
 }
