@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** The backup bundles of one node, as far as the bucket has them. Confined to a thread that may block. */
+/** The backup bundles of one broker, as far as the bucket has them. Confined to a thread that may block. */
 final class NodeBundles {
     private final Bucket bucket;
     private final int nodeId;

@@ -8,7 +8,10 @@ import io.millrace.coordinator.HeapSizes;
 import java.util.Collection;
 import java.util.Optional;
 
-/** Accounts for the heap that one share group holds on this node as a partition leader, and limits it. Owned by the group's host. */
+/**
+ * Accounts for the heap that one share group holds on this broker as a partition leader, and limits it. Owned by the
+ * group's host.
+ */
 final class ShareHostHeap {
 
     private static final int HOST_BYTES = 900;

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The backups that one node holds in its {@link BackupBundle}s. A restore reads the newest index of every node and takes, for each partition, the
- * entry with the highest leader epoch. Immutable.
+ * The backups that one broker holds in its {@link BackupBundle}s. A restore reads the newest index of every broker and
+ * takes, for each partition, the entry with the highest leader epoch. Immutable.
  *
  * <pre>
  *   "MRTX", version 1

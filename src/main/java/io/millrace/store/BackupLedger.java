@@ -42,7 +42,7 @@ public final class BackupLedger {
         }
     }
 
-    /** Continues from the node's newest index, whose entries stay until new full copies replace them. */
+    /** Continues from the broker's newest index, whose entries stay until new full copies replace them. */
     public BackupLedger(BackupIndex stored) {
         this.entries = new HashMap<>(stored.entries());
         stored.bundles().forEach(bundle -> bundles.put(bundle.sequence(), bundle));
@@ -96,7 +96,7 @@ public final class BackupLedger {
         }
     }
 
-    /** The entries of partitions that this node does not back up now. */
+    /** The entries of partitions that this broker does not back up now. */
     public Map<TierKey, Entry> retired() {
         Map<TierKey, Entry> retired = new HashMap<>(entries);
         retired.keySet().removeAll(copies.keySet());

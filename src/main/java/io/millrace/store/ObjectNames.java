@@ -43,7 +43,7 @@ public record ObjectNames(String prefix, String clusterId) {
         return prefix + clusterId + "/b/";
     }
 
-    /** Key prefix of the backup bundles of a node. */
+    /** Key prefix of the backup bundles of a broker. */
     public String bundles(int nodeId) {
         return prefix + clusterId + "/d/" + nodeId + "/";
     }
@@ -53,12 +53,12 @@ public record ObjectNames(String prefix, String clusterId) {
         return bundles(nodeId) + "%019d-%s.bundle".formatted(bundle.sequence(), hex(bundle.random()));
     }
 
-    /** Key prefix of the backup indexes of all nodes. */
+    /** Key prefix of the backup indexes of all brokers. */
     public String indexes() {
         return prefix + clusterId + "/i/";
     }
 
-    /** Key prefix of the backup indexes of a node. */
+    /** Key prefix of the backup indexes of a broker. */
     public String indexes(int nodeId) {
         return indexes() + nodeId + "/";
     }
@@ -68,7 +68,7 @@ public record ObjectNames(String prefix, String clusterId) {
         return indexes(nodeId) + "%019d-%s.index".formatted(sequence, hex(random));
     }
 
-    /** The node and sequence number in the key of a bundle or an index. */
+    /** The node ID and sequence number in the key of a bundle or an index. */
     public record NodeObject(int nodeId, long sequence) {
         private static final Pattern KEY = Pattern.compile(".*/(\\d{1,10})/(\\d{19})-[0-9a-f]{16}\\.(bundle|index)");
 

@@ -66,7 +66,7 @@ public final class TableShards {
         return leader(topic).filter(leader -> leader == nodeId).isPresent();
     }
 
-    /** Whether these include every shard that this node leads. */
+    /** Whether these include every shard that this broker leads. */
     boolean ledHereAreAmong(Set<Integer> loaded) {
         return cluster.image().topic(InternalTopics.TABLES).stream()
                 .flatMap(tables -> tables.partitions().stream())

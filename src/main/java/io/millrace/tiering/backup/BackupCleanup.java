@@ -19,8 +19,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Removes backups that a restore no longer needs: of deleted topics, of partitions that a later leader has backed up, of removed nodes, and those
- * in the per-partition format that bundles have replaced. Owned by the context of its {@link BundleBackups}.
+ * Removes backups that a restore no longer needs: of deleted topics, of partitions that a later leader has backed up,
+ * of removed brokers, and those in the per-partition format that bundles have replaced. Owned by the context of its
+ * {@link BundleBackups}.
  */
 public final class BackupCleanup {
     private final BackupTools tools;
@@ -108,7 +109,7 @@ public final class BackupCleanup {
                 });
     }
 
-    /** The indexes go last, because the node's objects are found by them. */
+    /** The indexes go last, because the broker's objects are found by them. */
     private Future<Void> deleteNode(int nodeId, IntPredicate removedNode) {
         ObjectNames names = tools.names().get();
         return Steps.forEach(

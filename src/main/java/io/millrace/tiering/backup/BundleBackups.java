@@ -24,8 +24,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Backs up all compacted logs that a node leads. A round writes one bundle for each 4 MB of new records and then one index, however many partitions
- * have changed, and nothing if none has. A node writes only under its own ID, so leaders need no coordination.
+ * Backs up all compacted logs that a broker leads. A round writes one bundle for each 4 MB of new records and then one
+ * index, however many partitions have changed, and nothing if none has. A broker writes only under its own ID, so
+ * leaders need no coordination.
  *
  * <p>Owned by one context; one operation at a time.
  */
@@ -35,7 +36,7 @@ public final class BundleBackups {
     /** Bundles beyond twice the number that the logs fill, after which all logs are copied in full and the old bundles are deleted. */
     private static final int MAX_EXTRA_BUNDLES = 100;
 
-    /** Rounds that try to read the node's own index before it is replaced. */
+    /** Rounds that try to read the broker's own index before it is replaced. */
     private static final int INDEX_ATTEMPTS = 3;
 
     /** Sequence numbers skipped at a start, so that a late write of a killed process does not sort after the writes of its successor. */
@@ -43,7 +44,7 @@ public final class BundleBackups {
 
     private final BackupTools tools;
 
-    /** Keys of this node's objects that are in the bucket or may be: a write that failed can still arrive. */
+    /** Keys of this broker's objects that are in the bucket or may be: a write that failed can still arrive. */
     private final Set<String> written = new LinkedHashSet<>();
 
     private BackupLedger ledger = new BackupLedger(BackupIndex.EMPTY);
@@ -177,7 +178,10 @@ public final class BundleBackups {
         });
     }
 
-    /** Also writes an unchanged index before a deletion, in case another process has written a newer one as this node. */
+    /**
+     * Also writes an unchanged index before a deletion, in case another process has written a newer one with this node
+     * ID.
+     */
     private Future<Void> publish() {
         BackupIndex index = ledger.toIndex();
         if (published.equals(Optional.of(index))
@@ -211,9 +215,8 @@ public final class BundleBackups {
                 key -> tools.store().ask(store -> store.delete(key)).andThen(result -> {
                     written.remove(key);
                     if (result.failed()) {
-                        written.add(
-                                key); // Retry it last in the next round, so that a locked object does not block the
-                                      // others.
+                        written.add(key); // Retry it last in the next round, so that a locked object does not block the
+                        // others.
                     }
                 }));
     }

@@ -9,7 +9,7 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Finds and reads the backup indexes of a cluster's nodes. Stateless. */
+/** Finds and reads the backup indexes of a cluster's brokers. Stateless. */
 public final class NodeIndexes {
     private static final int MAX_BYTES = 64 << 20;
 
