@@ -9,8 +9,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
 /**
- * How many clients are connected, in total and from each address, and who may come in. Thread-safe because the counts
- * are atomic; two that come at the same moment may both be refused the last place, never both given it.
+ * Enforces the total and per-address connection limits. Thread-safe because the counters are atomic. Two clients racing
+ * for the last slot may both be rejected, but are never both admitted.
  */
 final class Admission {
     private final Supplier<BrokerConfig> settings;
@@ -18,9 +18,10 @@ final class Admission {
     private final Map<String, Integer> byHost = new ConcurrentHashMap<>();
 
     /**
-     * Nobody is connected yet.
+     * Starts with no connections.
      *
-     * @param settings those in force, asked for each client: a changed limit holds for whoever comes next
+     * @param settings supplies the current config for each new connection, so a changed limit applies to subsequent
+     *     connections
      */
     Admission(Supplier<BrokerConfig> settings) {
         this.settings = settings;
@@ -30,7 +31,7 @@ final class Admission {
         return total.get();
     }
 
-    /** Counts a client in, unless it is refused with the returned reason. */
+    /** Counts a new connection, or returns the reason for rejecting it. */
     Optional<String> enter(String host) {
         ConnectionConfig inForce = settings.get().connections();
         int maxConnections = inForce.maxCount();
@@ -46,7 +47,7 @@ final class Admission {
         return Optional.empty();
     }
 
-    /** Counts a client out that was let in. */
+    /** Releases the slot of an admitted connection. */
     void leave(String host) {
         total.decrementAndGet();
         byHost.computeIfPresent(host, (ignored, count) -> count > 1 ? count - 1 : null);

@@ -29,7 +29,7 @@ final class ClientReads extends ChannelOutboundHandlerAdapter implements RecvByt
     private final boolean encrypted;
     private boolean paused;
 
-    /** A read was declined since the socket was last registered with its event loop. */
+    /** Whether a read has been declined since the socket was last registered with its event loop. */
     private boolean stale;
 
     private boolean registering;
@@ -116,7 +116,7 @@ final class ClientReads extends ChannelOutboundHandlerAdapter implements RecvByt
                     : super.allocate(allocator);
         }
 
-        /** The native transport takes a read of no bytes for the end of the stream. */
+        /** The native transport treats a zero-byte read as the end of the stream. */
         @Override
         public void lastBytesRead(int bytes) {
             super.lastBytesRead(declined ? 0 : bytes);

@@ -1,12 +1,12 @@
 package io.millrace.net;
 
 /**
- * What one connection holds at the moment, and whether its socket may be read. Reading stops above a limit and resumes at half of
- * it. The limits of the whole node are in {@link RequestIntake} and {@link ResponseAdmission}. Confined to the connection's event
- * loop.
+ * Tracks the memory that one connection holds and applies backpressure: reading pauses above a limit and resumes at
+ * half of it. The broker-wide limits are in {@link RequestIntake} and {@link ResponseAdmission}. Confined to the
+ * connection's event loop.
  */
 final class ConnectionBudget {
-    /** A connection may fill this fraction of the node's heap for requests other than Produce. */
+    /** A connection may use this fraction of the broker's heap for requests other than Produce. */
     private static final int DECODED_DIVISOR = 32;
 
     private final ConnectionLimits limits;

@@ -5,19 +5,19 @@ import io.millrace.config.BrokerConfig;
 import io.millrace.config.ConnectionConfig;
 
 /**
- * What one connection may hold. Immutable.
+ * The per-connection limits. Immutable.
  *
- * @param maxFrameBytes largest request ({@code socket.request.max.bytes})
- * @param maxInFlightBytes requests of one connection that are not answered yet; above it the socket is not read. One
+ * @param maxFrameBytes the maximum request size ({@code socket.request.max.bytes})
+ * @param maxInFlightBytes the limit on a connection's in-flight requests, above which the socket is not read; one
  *     request is always admitted
- * @param maxUnsentBytes answers of one connection that the client has not taken yet; above it neither is the socket
- *     read nor are more answers made
- * @param idleTimeoutMs after which a silent connection is closed ({@code connections.max.idle.ms}); 0 for never
- * @param loginTimeoutMs in which a client has to be through TLS and its login, where there are any
- * @param acceptBacklog connections the system keeps until they are accepted
- * @param sendBufferBytes of the socket ({@code socket.send.buffer.bytes}); below 1: the system's choice. A small one
- *     keeps what is on its way in the processor's cache
- * @param receiveBufferBytes of the socket ({@code socket.receive.buffer.bytes}); below 1: the system's choice
+ * @param maxUnsentBytes the limit on responses that the client has not read, above which the socket is not read and no
+ *     more responses are encoded
+ * @param idleTimeoutMs the time after which an idle connection is closed ({@code connections.max.idle.ms}); 0 for never
+ * @param loginTimeoutMs the time allowed for the TLS handshake and authentication, if the listener uses them
+ * @param acceptBacklog the number of connections that the kernel queues until they are accepted
+ * @param sendBufferBytes {@code socket.send.buffer.bytes}, or less than 1 for the OS default; a small buffer keeps
+ *     in-flight data in the CPU cache
+ * @param receiveBufferBytes {@code socket.receive.buffer.bytes}, or less than 1 for the OS default
  */
 public record ConnectionLimits(
         int maxFrameBytes,
@@ -37,7 +37,7 @@ public record ConnectionLimits(
         Invariants.check(idleTimeoutMs >= 0, "idleTimeoutMs=%d", idleTimeoutMs);
     }
 
-    /** The limits of a configured node. */
+    /** Reads the limits from the broker config. */
     public static ConnectionLimits of(BrokerConfig config) {
         ConnectionConfig connections = config.connections();
         return new ConnectionLimits(

@@ -16,13 +16,13 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.ObjectSerializationCache;
 
 /**
- * Charges the requests of one connection to the quotas of its client, and says for how long the connection is not to be read. A client
- * that is beyond a quota is answered at once, and told to wait (KIP-219).
+ * Charges the requests of one connection to its client's quotas, and computes how long to mute the connection. A client
+ * that exceeds a quota gets its response immediately, with a throttle time (KIP-219).
  *
- * <p>Confined to the connection's event loop. Without quotas it is one comparison for each request.
+ * <p>Confined to the connection's event loop. Without quotas, the cost is one comparison per request.
  */
 final class ConnectionQuotas {
-    /** More than this is not asked of a client for the time that its requests took. */
+    /** The maximum throttle time for the request time quota. */
     private static final long MOST_FOR_TIME_MS = 1_000;
 
     /** A longer client ID is looked up for each request, so that idle connections do not keep it. */
@@ -31,7 +31,7 @@ final class ConnectionQuotas {
     private final QuotaMeters meters;
     private final Clock clock;
 
-    /** Whose limits are known below, and by which quotas. */
+    /** The quotas and client for which the limits below are cached. */
     private ClientQuotas known = ClientQuotas.NONE;
 
     private String principal = "";
@@ -43,12 +43,12 @@ final class ConnectionQuotas {
         this.clock = clock;
     }
 
-    /** Whether anything is to be charged. */
+    /** Returns whether any quotas apply. */
     boolean apply() {
         return !meters.quotas().isEmpty();
     }
 
-    /** Has a request handled, and notes what it takes of this thread. */
+    /** Runs the handler and records the time that it takes on this thread. */
     void begin(Exchange exchange, Runnable handle) {
         limitFetch(exchange);
         exchange.limitedBy(this);
@@ -57,7 +57,7 @@ final class ConnectionQuotas {
         exchange.worked(clock.nowNanos() - beganNanos);
     }
 
-    /** Has a fetch ask for no more than its client may get at once. */
+    /** Caps the size of a fetch at the client's maximum burst. */
     private void limitFetch(Exchange exchange) {
         ApiMessage request = exchange.request().body().data();
         if (request instanceof FetchRequestData fetch) {
@@ -73,9 +73,9 @@ final class ConnectionQuotas {
     }
 
     /**
-     * Charges a request that is about to be answered, and says in the answer how long to wait.
+     * Charges a request before its response is sent, and sets the response's throttle time.
      *
-     * @return milliseconds for which the connection is not to be read; 0 for a client that is within its quotas
+     * @return the milliseconds for which to mute the connection; 0 if the client is within its quotas
      */
     long charge(Exchange exchange) {
         ApiKeys key = exchange.request().key();
@@ -95,7 +95,7 @@ final class ConnectionQuotas {
         return tell(exchange, waitMs);
     }
 
-    /** Says in the answer how long the client has to wait, if it has to; returns the same time. */
+    /** Sets the response's throttle time, if any, and returns it. */
     static long tell(Exchange exchange, long waitMs) {
         if (waitMs > 0) {
             exchange.answer().ifPresent(answer -> ThrottleTime.set(answer, (int) Math.min(Integer.MAX_VALUE, waitMs)));
@@ -104,9 +104,9 @@ final class ConnectionQuotas {
     }
 
     /**
-     * Counts changed partitions, unless the client is beyond its quota and can be refused.
+     * Records partition mutations, unless the client exceeds its quota and the request can be rejected.
      *
-     * @return how long it has to wait; empty when it is within its quota
+     * @return the throttle time; empty if the client is within its quota
      */
     Optional<Long> change(Exchange exchange, int partitions, boolean refuses) {
         Optional<Limit> limit = limit(exchange, QuotaKind.MUTATIONS);
@@ -115,12 +115,12 @@ final class ConnectionQuotas {
                 : limit.map(one -> meters.use(one, partitions)).filter(waitMs -> waitMs > 0);
     }
 
-    /** Nanoseconds in a percent of a thread's second. */
+    /** Returns the nanoseconds in one percent of a thread-second. */
     private static double percent() {
         return TimeUnit.SECONDS.toNanos(1) / 100.0;
     }
 
-    /** The whole answer with its length, as Kafka counts it. */
+    /** Returns the size of the whole response, including its length prefix, as Kafka counts it. */
     private static double bytes(Exchange exchange, ApiMessage answer) {
         return Integer.BYTES
                 + answer.size(new ObjectSerializationCache(), exchange.request().version());
@@ -131,8 +131,7 @@ final class ConnectionQuotas {
     }
 
     @SuppressWarnings(
-            "ReferenceEquality") // Quotas that did not change are the same object, and comparing all of them takes
-    // time.
+            "ReferenceEquality") // Unchanged quotas are the same instance, and comparing their contents would be slow.
     private Optional<Limit> limit(Exchange exchange, QuotaKind kind) {
         ClientQuotas now = meters.quotas();
         if (exchange.clientId().length() > MAX_KEPT_ID_CHARS) {

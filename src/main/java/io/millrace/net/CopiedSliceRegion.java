@@ -20,7 +20,11 @@ final class CopiedSliceRegion extends AbstractReferenceCounted implements FileRe
     private final Consumer<IOException> lost;
     private long transferred;
 
-    /** @param lost called when the records cannot be read, so that the rest of the response cannot be sent */
+    /**
+     * Wraps a slice.
+     *
+     * @param lost called if the records cannot be read, so that the rest of the response cannot be sent
+     */
     CopiedSliceRegion(RecordSlice slice, Consumer<IOException> lost) {
         this.slice = slice;
         this.lost = lost;

@@ -18,10 +18,11 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One request and its answer, from the frame to the socket; what a handler sees of the connection.
+ * One request and its response, from the incoming frame to the socket write. It is also a handler's view of the
+ * connection.
  *
- * <p>Confined to the connection's event loop. Holds the frame while the request points into it: until the handler is
- * finished, even when the connection died before.
+ * <p>Confined to the connection's event loop. Retains the frame while the request references it, which is until the
+ * handler finishes, even if the connection closes first.
  */
 final class Exchange implements RequestContext {
     private final Peer peer;
@@ -54,12 +55,12 @@ final class Exchange implements RequestContext {
     private @Nullable ApiMessage answer;
     private @Nullable String closeReason;
 
-    /** Takes over the frame. */
+    /** Takes ownership of the frame. */
     Exchange(Login login, DecodedRequest.Request request, ByteBuf frame, int admittedBytes) {
         this(login, request, frame, admittedBytes, new Farewells());
     }
 
-    /** The same for one of a connection that others may want to see the end of. */
+    /** Takes ownership of the frame, and lets handlers register close hooks on the connection. */
     Exchange(Login login, DecodedRequest.Request request, ByteBuf frame, int admittedBytes, Farewells farewells) {
         this.farewells = farewells;
         this.peer = login.peer();
@@ -114,7 +115,7 @@ final class Exchange implements RequestContext {
         answer = null;
     }
 
-    /** Time that the request took of this thread; known only while there are quotas. */
+    /** Returns the request's processing time on this thread. Measured only while quotas are configured. */
     long workedNanos() {
         return workedNanos;
     }
@@ -127,7 +128,7 @@ final class Exchange implements RequestContext {
         this.quotas = quotas;
     }
 
-    /** How long the client has to wait for what it changed or wanted to, or because a disk fills up. */
+    /** Returns the throttle time caused by the client's actual or attempted mutations, or by low disk space. */
     long waitMs() {
         return waitMs;
     }
@@ -151,18 +152,18 @@ final class Exchange implements RequestContext {
         return finished;
     }
 
-    /** Why the connection is to be closed after this answer. */
+    /** Returns the reason for closing the connection after this response, if any. */
     Optional<String> closeReason() {
         return Optional.ofNullable(closeReason);
     }
 
-    /** The handler is done with the request. */
+    /** Completes the request with a response. */
     void finish(ApiMessage answer) {
         finish();
         this.answer = answer;
     }
 
-    /** The handler is done and there is nothing to say. */
+    /** Completes the request without a response. */
     void finishWithoutAnswer() {
         finish();
         suppressed = true;
@@ -173,7 +174,7 @@ final class Exchange implements RequestContext {
         finished = true;
         releaseFrame();
         if (pool != null && request.key() == ApiKeys.PRODUCE && reservedBytes > RequestCost.MIN_BYTES) {
-            // The records are gone. Other producers must not wait until this client reads its responses.
+            // The records have been released. Other producers must not wait until this client reads its responses.
             pool.release(reservedBytes - RequestCost.MIN_BYTES);
             reservedBytes = RequestCost.MIN_BYTES;
         }
@@ -186,18 +187,18 @@ final class Exchange implements RequestContext {
         }
     }
 
-    /** The answer to write; empty when none is wanted. */
+    /** Returns the response to write, or empty if none is expected. */
     Optional<ApiMessage> answer() {
         return suppressed ? Optional.empty() : Optional.ofNullable(answer);
     }
 
-    /** Names the request in a log line. */
+    /** Describes the request for logging. */
     String describe() {
         return request.key() + " (version " + request.version() + ", correlation ID "
                 + request.header().correlationId() + ", client ID " + clientId() + ")";
     }
 
-    /** Frees an answer that nobody will write. */
+    /** Releases a response that will not be written. */
     void discardAnswer() {
         if (answer != null) {
             ResponseEncoder.discard(answer);
@@ -290,7 +291,7 @@ final class Exchange implements RequestContext {
         return access;
     }
 
-    /** What the client may do is decided here; to be called before a handler sees the request. */
+    /** Sets the authorizer for this request. Must be called before a handler sees the request. */
     void askedOf(AccessControl control) {
         access = login.access(control);
     }

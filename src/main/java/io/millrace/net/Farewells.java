@@ -4,20 +4,29 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** What is to be done when a connection ends, whoever ends it. Confined to its event loop. */
+/**
+ * The hooks that run when a connection closes, regardless of which side closes it. Confined to the connection's event
+ * loop.
+ */
 final class Farewells {
-    /** A real client has one share session on a connection. Beyond this many the oldest ends, and its client opens a new one. */
+    /**
+     * A real client has one share session per connection. Beyond this limit the oldest session is closed, and its
+     * client opens a new one.
+     */
     static final int MAX_ACTIONS = 256;
 
     private final Map<Object, Runnable> actions = new LinkedHashMap<>();
     private boolean ended;
 
-    /** Has something done then, in place of what was said for the same thing before; at once when the connection has ended. */
+    /**
+     * Registers a hook, replacing any earlier one with the same key. Runs it immediately if the connection is already
+     * closed.
+     */
     void add(Object about, Runnable action) {
         if (ended) {
             action.run();
         } else {
-            actions.remove(about); // So that it becomes the newest.
+            actions.remove(about); // Remove first, so that the entry becomes the newest.
             actions.put(about, action);
             if (actions.size() > MAX_ACTIONS) {
                 Iterator<Runnable> oldest = actions.values().iterator();
@@ -28,7 +37,7 @@ final class Farewells {
         }
     }
 
-    /** The connection has ended. */
+    /** Runs the hooks after the connection has closed. */
     void run() {
         ended = true;
         actions.values().forEach(Runnable::run);

@@ -6,12 +6,9 @@ import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.DefaultMaxMessagesRecvByteBufAllocator;
 import java.util.function.Supplier;
 
-/**
- * Lets the socket of one connection read straight into its frame assembler's buffer. Confined to the connection's event
- * loop.
- */
+/** Lets a socket read directly into its frame assembler's buffer. Confined to the connection's event loop. */
 public final class FrameReads extends DefaultMaxMessagesRecvByteBufAllocator {
-    /** Reads of one connection before the event loop looks at the others. */
+    /** The maximum number of reads from one connection before the event loop serves the others. */
     private static final int READS_PER_TURN = 8;
 
     private final Supplier<ByteBuf> windows;

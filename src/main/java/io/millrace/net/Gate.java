@@ -5,12 +5,12 @@ import io.vertx.core.Context;
 import java.util.Optional;
 
 /**
- * What stands before the requests of one listener. Immutable.
+ * The TLS and SASL setup of one listener. Immutable.
  *
- * @param anonymous principal of those who do not say who they are
+ * @param anonymous the principal of unauthenticated clients
  */
 public record Gate(Optional<TlsPort> tls, Optional<LoginPolicy> policy, String anonymous) {
-    /** Plain text, and everybody is let in. */
+    /** Plaintext, without authentication. */
     static final Gate OPEN = new Gate(Optional.empty(), Optional.empty());
 
     Gate(Optional<TlsPort> tls, Optional<LoginPolicy> policy) {

@@ -20,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The sockets of a node, with an {@link HttpsDoor} before HTTPS: Linux's epoll where Netty's library for it can be loaded, the JDK's
- * selector everywhere else. Thread-safe.
+ * The broker's Vert.x transport, which installs an {@link HttpsDoor} in front of HTTPS. It uses Linux epoll if Netty's
+ * native library can be loaded, and the JDK selector otherwise. Thread-safe.
  */
 public class GuardedTransport implements Transport {
     private static final Logger log = LoggerFactory.getLogger(GuardedTransport.class);
@@ -31,12 +31,16 @@ public class GuardedTransport implements Transport {
             new HttpOutputGuard.Shared(PlatformDependent.maxDirectMemory() / 4);
     private final ConnectionCapacity capacity;
 
-    /** For a process that is no broker. */
+    /** Creates a transport for a process that is not a broker. */
     public GuardedTransport() {
         this(ConnectionCapacity.of(HeapBudget.ofThisJvm(), SystemClock.INSTANCE));
     }
 
-    /** @param capacity limits the connections of the HTTP ports */
+    /**
+     * Creates a transport for a broker.
+     *
+     * @param capacity limits the connections of the HTTP ports
+     */
     public GuardedTransport(ConnectionCapacity capacity) {
         this.capacity = capacity;
         if (epoll) {
@@ -70,13 +74,13 @@ public class GuardedTransport implements Transport {
         return epoll ? new Native() : new Portable();
     }
 
-    /** Prepares the sockets that a client of this node's will open. */
+    /** Configures the bootstrap for this broker's outbound sockets. */
     protected void prepare(TcpConfig options, Bootstrap client) {}
 
-    /** Prepares a socket that is about to be opened. */
+    /** Configures a socket that is about to connect. */
     protected void prepare(Channel opening) {}
 
-    /** Prepares a port and the sockets that it will accept. */
+    /** Configures a server socket and the connections that it will accept. */
     protected void prepare(TcpConfig options, ServerBootstrap server) {
         HttpsDoor.guard(options, server, capacity, httpOutput);
     }
@@ -107,7 +111,10 @@ public class GuardedTransport implements Transport {
             prepare(options, server);
         }
 
-        /** Without the timeout that is none, see {@link SocketUse}, and without Vert.x's defaults for what the system decides better. */
+        /**
+         * Removes the pseudo-timeout (see {@link SocketUse}), and the Vert.x defaults for options that are better left
+         * to the kernel.
+         */
         private static TcpConfig forSystem(TcpConfig options) {
             return new TcpConfig(options)
                     .setOption(TcpOption.USER_TIMEOUT, null)

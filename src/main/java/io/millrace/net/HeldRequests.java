@@ -9,16 +9,17 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Requests of one connection that wait for others before them. A fetch waits for records; were a request behind it handled
- * meanwhile, its answer would leave behind that of the fetch and tell what was true before: an end offset below records
- * that the client has. A consumer that believes the last word then takes itself to be ahead of the log, and Kafka Streams
- * waits for it without end. Kafka handles one request of a connection at a time, so its clients expect no such answer.
+ * The requests of one connection that must wait for earlier ones. A fetch can wait for records. If a later request were
+ * handled in the meantime, its response would follow the fetch response but carry older state, such as an end offset
+ * below records that the client already has. A consumer that trusts the latest response then believes it is ahead of
+ * the log, and Kafka Streams waits for it indefinitely. Kafka handles one request per connection at a time, so its
+ * clients do not expect such responses.
  *
- * <p>Produces wait for nothing: what they are answered is not what a fetch tells, and a client may well send both over one
- * connection. Behind them wait only questions for who leads: an answer from before would send a client back to a leader that
- * it has just left, and old ones stay there for minutes.
+ * <p>Produce requests never wait: their responses are independent of fetch responses, and a client may send both on one
+ * connection. Only leader lookups wait for a produce request. A stale response would send the client back to a leader
+ * that it has just left, and old clients would stay there for minutes.
  *
- * <p>Confined to the connection's event loop. Bounded by the connection's budget, which every request is charged to.
+ * <p>Confined to the connection's event loop. Bounded by the connection's budget, to which every request is charged.
  */
 final class HeldRequests {
     private static final Set<ApiKeys> FOR_LEADERS =
@@ -26,24 +27,29 @@ final class HeldRequests {
 
     private final Predicate<Exchange> admitted;
     private final Deque<Held> held = new ArrayDeque<>(1);
-    /** Those from the first on that is not finished. */
+    /** The produce requests, starting at the oldest unfinished one. */
     private final Deque<Exchange> produces = new ArrayDeque<>(1);
-    /** The last fetch, or message of a login, that began. */
+    /** The most recently started fetch or SASL request. */
     private @Nullable Exchange fetch;
 
     /**
-     * One that waits.
+     * A waiting request.
      *
-     * @param produce the last one before it, if it waits for that and all before
+     * @param produce the last preceding produce request, if this request must wait for that one and all before it
      */
     private record Held(Exchange exchange, @Nullable Exchange produce) {}
 
-    /** @param admitted whether there is memory for the response of a request whose turn has come; a request that gets true begins */
+    /**
+     * Starts empty.
+     *
+     * @param admitted tests whether there is memory for the response of the next request; the request starts if it
+     *     returns true
+     */
     HeldRequests(Predicate<Exchange> admitted) {
         this.admitted = admitted;
     }
 
-    /** Whether the exchange, which came last, begins now; if not, {@link #next} gives it when its turn has come. */
+    /** Returns whether the newly received exchange starts now. If not, {@link #next} returns it once it may start. */
     boolean begins(Exchange exchange) {
         ApiKeys key = exchange.request().key();
         forgetFinished();
@@ -71,7 +77,7 @@ final class HeldRequests {
         }
     }
 
-    /** A login is waited for like a fetch: it says who asks what comes behind it. */
+    /** SASL requests block later requests as a fetch does, because they determine the principal of those requests. */
     private static boolean holds(ApiKeys key) {
         return key == ApiKeys.FETCH || key == ApiKeys.SASL_AUTHENTICATE || key == ApiKeys.SASL_HANDSHAKE;
     }
@@ -80,7 +86,7 @@ final class HeldRequests {
         return fetch != null;
     }
 
-    /** Takes the oldest request that may begin now; null when there is none. */
+    /** Removes and returns the oldest request that may start now, or null if there is none. */
     @Nullable
     Exchange next() {
         forgetFinished();
@@ -107,7 +113,7 @@ final class HeldRequests {
         return held.isEmpty();
     }
 
-    /** Ends all of them without an answer, because the connection is gone. */
+    /** Completes all held requests without a response, because the connection has closed. */
     void abandon() {
         for (Held left = held.poll(); left != null; left = held.poll()) {
             left.exchange().finishWithoutAnswer();

@@ -10,10 +10,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks at the first byte that comes for HTTP, behind TLS where there is some. Whoever speaks something else would wait for an answer until
- * it gives up, and nobody would know why: it loses the connection, and the log says who and what. Owned by the event loop of its socket.
+ * Inspects the first byte on an HTTP port, after any TLS decryption. A client that speaks another protocol would
+ * otherwise wait until it times out, with no indication why. Instead, its connection is closed, and its address and
+ * protocol are logged. Confined to the socket's event loop.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // Nobody waits for a refused connection to be closed.
+@SuppressWarnings("FutureReturnValueIgnored") // Nothing waits for a rejected connection to close.
 final class HttpDoor extends ChannelInboundHandlerAdapter {
     private static final Logger log = LoggerFactory.getLogger(HttpDoor.class);
     private static final int TLS_HANDSHAKE = 0x16;
@@ -50,7 +51,7 @@ final class HttpDoor extends ChannelInboundHandlerAdapter {
         channel.fireChannelRead(message);
     }
 
-    /** A request begins with its length, whose first byte is 0. */
+    /** A Kafka request begins with its length, whose first byte is 0. */
     static String ofKafka(String spoken) {
         return "the Kafka protocol, but this port expects " + spoken
                 + ". Kafka clients must connect to an address in 'listeners'";

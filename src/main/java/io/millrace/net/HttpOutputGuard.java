@@ -31,9 +31,10 @@ final class HttpOutputGuard extends ChannelDuplexHandler {
     private boolean checkScheduled;
 
     /**
-     * What all HTTP connections of a node have queued beyond the write buffer that each may fill.
+     * The bytes that all HTTP connections of a broker have queued beyond their own write buffers.
      *
-     * @param maxBytes above a quarter of it clients that do not read are closed; above all of it, any that adds to the queue
+     * @param maxBytes above a quarter of this limit, clients that do not read are closed; above the limit, any client
+     *     that adds to the queue is closed
      */
     record Shared(long maxBytes, AtomicLong queuedBytes) {
         Shared(long maxBytes) {
@@ -62,7 +63,7 @@ final class HttpOutputGuard extends ChannelDuplexHandler {
         if (queuedBytes == 0) {
             return;
         }
-        // A single response may exceed the limit, so that a client that is alone can get it.
+        // A single response may exceed the limit, so that a lone client can still receive it.
         long othersBytes = node.queuedBytes().get() - queuedBytes;
         if (earlierBytes > node.maxBytes() * 2 || othersBytes > node.maxBytes()) {
             close(context);

@@ -26,14 +26,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks at the first byte on a port where Vert.x speaks TLS, which is that for HTTPS. Whoever speaks plain HTTP there is told so in plain
- * HTTP, and the log says who gets no connection and why. Owned by the event loop of its socket.
+ * Inspects the first byte on the HTTPS port, where Vert.x handles TLS. A client that speaks plain HTTP gets a plain
+ * HTTP error response, and failed connections are logged with their address and reason. Confined to the socket's event
+ * loop.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // Nobody waits for a refused connection to be closed.
+@SuppressWarnings("FutureReturnValueIgnored") // Nothing waits for a rejected connection to close.
 public final class HttpsDoor extends ChannelInboundHandlerAdapter {
     private static final Logger log = LoggerFactory.getLogger(HttpsDoor.class);
     private static final int TLS_HANDSHAKE = 0x16;
-    /** Time for the client to read the answer before the rest of what it sends is refused. */
+    /** The time allowed for the client to read the response before the rest of its input is rejected. */
     private static final long LINGER_MS = 1_000;
 
     private static final String ANSWER_BODY =
@@ -45,7 +46,7 @@ public final class HttpsDoor extends ChannelInboundHandlerAdapter {
     /** What a connection may queue before {@link HttpOutputGuard} counts it. */
     private static final WriteBufferWaterMark WRITE_BUFFER = new WriteBufferWaterMark(4 << 10, 16 << 10);
 
-    /** Without it, Linux takes megabytes for each client that does not read. Sockets other than epoll's ignore it. */
+    /** Without this limit, Linux buffers megabytes for each client that does not read. Only epoll sockets honor it. */
     private static final long MAX_UNSENT_IN_KERNEL_BYTES = 128 << 10;
 
     private final ConnectionCapacity capacity;
@@ -55,12 +56,12 @@ public final class HttpsDoor extends ChannelInboundHandlerAdapter {
         this.capacity = capacity;
     }
 
-    /** Whether sockets with these options are for this. */
+    /** Returns whether sockets with these options have the given purpose. */
     public static boolean isFor(SocketUse use, TcpConfig options) {
         return Integer.valueOf(use.userTimeout()).equals(options.getOption(TcpOption.USER_TIMEOUT));
     }
 
-    /** Stands before every client of a port, if it is for HTTPS or HTTP. */
+    /** Installs the guards for every connection of a port, if it is an HTTPS or HTTP port. */
     static void guard(
             TcpConfig port, ServerBootstrap server, ConnectionCapacity capacity, HttpOutputGuard.Shared output) {
         boolean encrypted = isFor(SocketUse.HTTPS, port);
@@ -71,7 +72,7 @@ public final class HttpsDoor extends ChannelInboundHandlerAdapter {
                     Channel channel = (Channel) accepted;
                     Kind kind = encrypted ? Kind.HTTPS : Kind.HTTP;
                     if (!capacity.enter(kind, String.valueOf(channel.remoteAddress()))) {
-                        channel.unsafe().closeForcibly(); // It has no event loop yet.
+                        channel.unsafe().closeForcibly(); // The channel has no event loop yet.
                         return;
                     }
                     channel.pipeline()
@@ -124,7 +125,7 @@ public final class HttpsDoor extends ChannelInboundHandlerAdapter {
         return Peer.of(channel.channel(), "HTTP").clientAddress();
     }
 
-    /** Returns a connection's place when it closes. */
+    /** Releases a connection's slot when it closes. */
     private static final class Counted extends ChannelInitializer<Channel> {
         private final ConnectionCapacity capacity;
         private final Kind kind;
@@ -142,7 +143,7 @@ public final class HttpsDoor extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** Says in the log why a handshake failed, which Vert.x tells without the client's address. */
+    /** Logs why a handshake failed. Vert.x reports the failure without the client's address. */
     private final class Greeting extends ChannelInboundHandlerAdapter {
         @Override
         public void userEventTriggered(ChannelHandlerContext channel, Object event) {

@@ -25,19 +25,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One client's socket: cuts frames, hands requests to {@link RequestDispatch}, and writes the answers in request order.
+ * One client connection. Splits the input into frames, passes requests to {@link RequestDispatch}, and writes the
+ * responses in request order.
  *
  * <pre>
  *   bytes -> RequestIntake -> HeldRequests -> RequestDispatch -> (handler) -> ResponseQueue -> ResponseWriter -> bytes
  *               ^                                                                                   |
- *               +------------ not read while ConnectionBudget says too much is held <---------------+
+ *               +------------ reads pause while the ConnectionBudget is exceeded <------------------+
  * </pre>
  *
- * <p>Owned by its event loop: a handler in the socket's Netty pipeline that lets nothing through to Vert.x but the end
- * of the connection.
+ * <p>Confined to its event loop. This is a handler in the socket's Netty pipeline, and it forwards only the close event
+ * to Vert.x.
  */
 @SuppressWarnings(
-        "FutureReturnValueIgnored") // A write or close that fails ends in channelInactive, like every other end.
+        "FutureReturnValueIgnored") // A failed write or close ends in channelInactive, like any other disconnect.
 final class KafkaConnection extends ChannelInboundHandlerAdapter implements RequestIntake.Listener {
     private static final Logger log = LoggerFactory.getLogger(KafkaConnection.class);
 
@@ -45,7 +46,10 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Requ
             "The credentials of this connection are no longer valid: the user was deleted or the password"
                     + " was changed.";
 
-    /** How long an idle producer may take to ask something and be refused; Kafka's clients leave after nine minutes. */
+    /**
+     * How long an idle producer has to send a request and receive the rejection. Kafka clients disconnect after nine
+     * minutes.
+     */
     private static final long MAX_ENDING_MINUTES = 10;
 
     private final ContextInternal context;
@@ -66,17 +70,17 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Requ
 
     private @Nullable ChannelHandlerContext channel;
 
-    /** The connection holds too much, and takes no requests until it holds half of that. */
+    /** Whether the connection has exceeded its budget. It accepts no requests until its usage falls to half. */
     private boolean overBudget;
-    /** Answers that told the client to wait, until it has. */
+    /** The number of throttled responses whose throttle time has not elapsed. */
     private int waits;
-    /** No more requests are taken and no more answers are made. */
+    /** Once set, no more requests are accepted and no more responses are encoded. */
     private boolean closing;
-    /** The socket is gone. */
+    /** Whether the socket is closed. */
     private boolean dead;
-    /** The login does not stand any more: requests are refused until one is about a transaction. */
+    /** Whether the authentication is no longer valid. Requests are rejected until a transactional one arrives. */
     private boolean ending;
-    /** A drain of {@link #responses} will follow in this turn of the event loop. */
+    /** Whether a drain of {@link #responses} is scheduled in this event loop iteration. */
     private boolean drainScheduled;
 
     /** Prepares a socket that has not been read yet. The caller adds the connection to its pipeline. */
@@ -144,7 +148,9 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Requ
         pauseOrResume();
     }
 
-    /** A closing connection is read to no purpose, but unread bytes would reset it before the client has its last response. */
+    /**
+     * A closing connection is still read, because unread bytes would reset it before the client has its last response.
+     */
     private void pauseOrResume() {
         if (!dead) {
             reads.setPaused(!closing && (!takesRequests() || intake.isWaiting()));
@@ -169,7 +175,8 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Requ
         try {
             takeFrames();
             intake.trim();
-        } catch (RuntimeException | OutOfMemoryError failure) { // Outside the pipeline, which would do the same.
+        } catch (RuntimeException
+                | OutOfMemoryError failure) { // This runs outside the pipeline, which would otherwise make this call.
             exceptionCaught(channel(), failure);
         }
     }
@@ -179,7 +186,7 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Requ
         return login.lengthViolation(length);
     }
 
-    /** Has a slow client give up memory that other connections wait for. */
+    /** Reclaims memory from a slow client when other connections are waiting for it. */
     void yieldIfSlow() {
         if (!dead) {
             intake.yieldIfSlow();
@@ -189,7 +196,7 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Requ
         }
     }
 
-    /** Closes the socket below TLS, which would wait for the client to read its close message. */
+    /** Closes the socket below the TLS handler, which would wait for the client to read its close_notify. */
     private void abort(String reason) {
         log.warn("{}: closing the connection: {}", peer.clientAddress(), reason);
         closing = true;
@@ -243,7 +250,10 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Requ
         return copy;
     }
 
-    /** Nothing is done for who has no login any more; a transactional producer is told so before the connection ends. */
+    /**
+     * Rejects a request whose authentication is no longer valid. A transactional producer receives the error before the
+     * connection closes.
+     */
     private void refuse(Exchange exchange, boolean transactional) {
         dispatch.refuse(exchange, new AccessRefused(Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED, ENDED));
         if (transactional) {
@@ -252,7 +262,7 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Requ
         finished(exchange);
     }
 
-    /** Old clients log in without headers: both sides send messages with nothing but their length. */
+    /** Old clients authenticate without request headers: both sides send raw, length-prefixed SASL tokens. */
     private void answerBare(ByteBuf frame) {
         byte[] message = ByteBufUtil.getBytes(frame);
         frame.release();
@@ -305,7 +315,7 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Requ
         }
     }
 
-    /** Begins every request and writes every answer whose turn has come, and flushes once. */
+    /** Starts all requests and writes all responses that are ready, in order, and then flushes once. */
     private void drain() {
         drainScheduled = false;
         beginHeld();
@@ -377,7 +387,7 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Requ
         }
     }
 
-    /** Does not read the socket for as long as its client was told to wait. */
+    /** Mutes the socket for the throttle time. */
     private void waitFor(long waitMs) {
         if (waitMs > 0 && !closing) {
             waits++;
@@ -399,7 +409,7 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Requ
         mayContinue();
     }
 
-    /** Ends the connection when its login does not stand any more. To be called on the event loop. */
+    /** Closes the connection if its authentication is no longer valid. Must be called on the event loop. */
     void look() {
         Optional<String> end = closing || ending ? Optional.empty() : login.end();
         if (end.isEmpty()) {
@@ -456,7 +466,7 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Requ
         channel.fireChannelInactive();
     }
 
-    /** Frees what the exchange of a dead connection holds, once its handler is done with it. */
+    /** Releases the resources of an exchange on a closed connection, once its handler has finished. */
     private void settle(Exchange exchange) {
         exchange.discardAnswer();
         release(exchange);

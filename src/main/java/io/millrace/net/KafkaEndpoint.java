@@ -17,8 +17,8 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * What all instances of {@link KafkaServerVerticle} share: listeners, APIs, limits and memory.
- * Thread-safe because all its parts are.
+ * The state shared by all instances of {@link KafkaServerVerticle}: listeners, APIs, limits and memory. Thread-safe
+ * because its components are.
  */
 public final class KafkaEndpoint {
     private final List<Listener> listeners;
@@ -36,11 +36,11 @@ public final class KafkaEndpoint {
     private final Clock clock;
 
     /**
-     * Puts the parts together.
+     * Creates an endpoint.
      *
-     * @param gates of the listeners that have one, by name
-     * @param settings of this node that are in force, for those that may change while it runs
-     * @param allocator of frames and answers; pooled and direct in production
+     * @param gates the security setup by listener name, for the listeners that have one
+     * @param settings supplies the broker's current config, for dynamic configs
+     * @param allocator allocates frames and responses; pooled and direct in production
      */
     KafkaEndpoint(
             List<Listener> listeners,
@@ -70,12 +70,12 @@ public final class KafkaEndpoint {
     }
 
     /**
-     * The listeners of a configured node.
+     * Creates the endpoint for a broker's configured listeners.
      *
-     * @param config what the node was started with
-     * @param gates of the listeners that have one, by name
-     * @param settings what is in force now
-     * @param quotas of clients, and what they have used of them
+     * @param config the config at startup
+     * @param gates the security setup by listener name, for the listeners that have one
+     * @param settings supplies the current config
+     * @param quotas the client quotas and their usage
      */
     public static KafkaEndpoint of(
             BrokerConfig config,
@@ -104,7 +104,7 @@ public final class KafkaEndpoint {
                 clock);
     }
 
-    /** Requests by API. */
+    /** Returns the request metrics by API. */
     public RequestMeters requests() {
         return requests;
     }
@@ -133,12 +133,12 @@ public final class KafkaEndpoint {
         return admission;
     }
 
-    /** Clients connected to this node. */
+    /** Returns the number of client connections to this broker. */
     public int connectionCount() {
         return admission.count();
     }
 
-    /** Bytes that requests hold on this node: arriving, or not answered yet. */
+    /** Returns the bytes held by requests that are still arriving or in flight on this broker. */
     public long requestBytes() {
         return memory.requests().usedBytes();
     }

@@ -35,7 +35,10 @@ public final class KafkaServerVerticle extends VerticleBase {
     private static final String VERTX_HANDLER = "handler";
     private static final String EVERY_INTERFACE = "0.0.0.0";
 
-    /** Below the smallest chunk of records, so that a TLS socket encrypts the next chunk only when it has sent the last. */
+    /**
+     * Smaller than the smallest chunk of records, so that a TLS socket encrypts a chunk only after sending the previous
+     * one.
+     */
     private static final WriteBufferWaterMark ONE_CHUNK = new WriteBufferWaterMark(1 << 10, 2 << 10);
 
     private final KafkaEndpoint endpoint;
@@ -59,12 +62,15 @@ public final class KafkaServerVerticle extends VerticleBase {
         return Future.all(bound);
     }
 
-    /** Vert.x binds all servers that name the same negative port to one random port: the instances must share it. */
+    /**
+     * The instances must share a port, and Vert.x binds all servers with the same negative port number to one random
+     * port.
+     */
     private static int sharedRandomPort(int listenerIndex) {
         return -1 - listenerIndex;
     }
 
-    /** The port each listener is bound to, in the order of the listeners; to be asked after the start. */
+    /** Returns the bound port of each listener, in listener order. Call this only after startup. */
     public List<Integer> boundPorts() {
         return servers.stream().map(NetServer::actualPort).toList();
     }
@@ -86,7 +92,7 @@ public final class KafkaServerVerticle extends VerticleBase {
         return options;
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // Nobody waits for a refused connection to be closed.
+    @SuppressWarnings("FutureReturnValueIgnored") // Nothing waits for a rejected connection to close.
     private void accept(NetSocket accepted, Listener listener) {
         NetSocketInternal socket = (NetSocketInternal) accepted;
         Channel channel = socket.channelHandlerContext().channel();
@@ -142,8 +148,11 @@ public final class KafkaServerVerticle extends VerticleBase {
         return true;
     }
 
-    /** A client that opens connections faster than its quota gets none that it can use, nor a reason to try again at once. */
-    @SuppressWarnings("FutureReturnValueIgnored") // Nobody waits for the end of it.
+    /**
+     * Closes a connection that exceeds the connection rate quota, after a delay so that the client does not retry
+     * immediately.
+     */
+    @SuppressWarnings("FutureReturnValueIgnored") // Nothing waits for the close.
     private void closeLater(Channel channel, Peer peer, long waitMs) {
         log.info(
                 "{}: closing the connection in {} ms: this IP address has exceeded its {} quota",
@@ -154,8 +163,10 @@ public final class KafkaServerVerticle extends VerticleBase {
         channel.eventLoop().schedule(() -> channel.close(), waitMs, TimeUnit.MILLISECONDS);
     }
 
-    /** Whoever says nothing, or never ends its greeting, does not hold a socket for ever. */
-    @SuppressWarnings("FutureReturnValueIgnored") // The timer looks whether anything is left to do.
+    /**
+     * Times out a client that stays silent or never completes its handshake, so that it cannot hold a socket forever.
+     */
+    @SuppressWarnings("FutureReturnValueIgnored") // The timer checks whether there is anything left to do.
     private void closeIfNotIn(Channel channel, Login login) {
         int patienceMs = endpoint.limits().loginTimeoutMs();
         Runnable look = () -> {

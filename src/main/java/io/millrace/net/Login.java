@@ -14,14 +14,14 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who is at the other end of a connection, and what may be asked before that is known. Confined to its event loop. On a listener
- * without a login everybody may ask everything at once.
+ * Tracks the principal of a connection and decides which requests are allowed before authentication. Confined to the
+ * connection's event loop. On a listener without authentication, all requests are accepted immediately.
  */
 class Login {
     private final Peer peer;
     private final boolean encrypted;
     private Caller caller;
-    /** What the caller might do when it asked last; null before that. */
+    /** The caller's permissions at its last request; null before the first. */
     private @Nullable Access access;
 
     private boolean proven;
@@ -31,9 +31,9 @@ class Login {
     private ClientSoftware software = ClientSoftware.UNKNOWN;
 
     /**
-     * Nobody is known yet.
+     * Starts unauthenticated.
      *
-     * @param anonymous what those are called who do not say who they are
+     * @param anonymous the principal of unauthenticated clients
      */
     Login(Peer peer, boolean encrypted, String anonymous) {
         this.peer = peer;
@@ -49,12 +49,12 @@ class Login {
         return peer;
     }
 
-    /** Who asks. */
+    /** Returns the current caller. */
     final Caller caller() {
         return caller;
     }
 
-    /** What that one may do, by the rules of this moment. */
+    /** Returns the caller's permissions under the current ACLs. */
     final Access access(AccessControl control) {
         Access now = control.of(caller, access);
         access = now;
@@ -73,27 +73,27 @@ class Login {
         software = known;
     }
 
-    /** This one is told of logins from now on. */
+    /** Sets the observer that is notified of authentication attempts. */
     final void seenBy(ApiWatch watch) {
         this.watch = watch;
     }
 
-    /** This is what the client calls itself. */
+    /** Records the client ID. */
     final void isCalled(String id) {
         clientId = id;
     }
 
     /**
-     * Tells that somebody logged in, or could not.
+     * Reports the outcome of an authentication attempt.
      *
-     * @param complaint why it was refused; empty when it was not
+     * @param complaint the failure reason; empty on success
      */
     final void tell(String user, Set<String> groups, String mechanism, String complaint) {
         Caller who = new Caller("User:" + user, peer.clientHost(), groups);
         watch.login(new AuditedCaller(who, peer.listener(), encrypted, clientId), mechanism, complaint);
     }
 
-    /** Whether requests may come. */
+    /** Returns whether the connection is ready for requests. */
     boolean isIn() {
         return greeted;
     }
@@ -103,44 +103,44 @@ class Login {
         return encrypted && !greeted;
     }
 
-    /** TLS is spoken from now on. */
+    /** Records that the TLS handshake has completed. */
     final void greeted() {
         greeted = true;
     }
 
-    /** The client has shown that it is this user, of these groups. */
+    /** Records that the client has authenticated as this user, with these groups. */
     final void is(String user, Set<String> groups) {
         caller = new Caller("User:" + user, peer.clientHost(), groups);
         access = null;
         proven = true;
     }
 
-    /** Whether the client has shown who it is, and not by a delegation token that somebody made. */
+    /** Returns whether the client has authenticated by some means other than a delegation token. */
     boolean provedItself() {
         return proven;
     }
 
-    /** Why a request, which begins with its API key, is not taken; empty when it is. */
+    /** Returns the reason for rejecting a request, or empty if it is accepted. The frame starts with the API key. */
     Optional<String> complaint(ByteBuf frame) {
         return Optional.empty();
     }
 
-    /** Why a frame of this length is not even read. */
+    /** Returns the reason for rejecting a frame of this length without reading it, if any. */
     Optional<String> lengthViolation(int length) {
         return Optional.empty();
     }
 
-    /** Why nothing is done for the client any more, whatever it asks; empty as long as its login stands. */
+    /** Returns the reason why all further requests are rejected, or empty while the authentication is valid. */
     Optional<String> end() {
         return Optional.empty();
     }
 
-    /** Whether the next frame is no request but a message of a login that an old client began. */
+    /** Returns whether the next frame is a raw SASL token from an old client rather than a request. */
     boolean takesBareMessages() {
         return false;
     }
 
-    /** Answers a bare message; empty when the connection has to be closed instead. */
+    /** Returns the response to a raw SASL token, or empty if the connection must be closed instead. */
     Future<Optional<String>> answerBare(byte[] message) {
         return Future.succeededFuture(Optional.empty());
     }

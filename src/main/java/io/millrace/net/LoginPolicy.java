@@ -30,9 +30,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/**
- * How clients log in on one listener. Thread-safe because all its parts are.
- */
+/** The SASL authentication policy of one listener. Thread-safe because its components are. */
 public final class LoginPolicy {
     private static final String PLAIN = "PLAIN";
     private static final String TOKEN = "OAUTHBEARER";
@@ -41,7 +39,7 @@ public final class LoginPolicy {
     private final PortConfig port;
     private final Supplier<Users> cluster;
     private final boolean encrypted;
-    /** All that could be used here. */
+    /** All mechanisms that could be used on this listener. */
     private final List<String> known;
 
     private final List<String> mechanisms;
@@ -52,16 +50,16 @@ public final class LoginPolicy {
     private final FailedLogins failures;
     private final Clock clock;
     private final SecureRandom random = new SecureRandom();
-    /** Looks whether a login still stands, one for each connection. */
+    /** One callback per connection, which checks whether its authentication is still valid. */
     private final Set<Runnable> looks = ConcurrentHashMap.newKeySet();
 
     /**
-     * Reads the settings of a listener.
+     * Reads the config of a listener.
      *
-     * @param cluster the users of the cluster, asked each time
-     * @param tokens delegation tokens of the cluster
-     * @param issuer whose tokens count here, if any do
-     * @throws IllegalArgumentException with a sentence for a person
+     * @param cluster supplies the cluster's current users; called on every use
+     * @param tokens the cluster's delegation tokens
+     * @param issuer the identity provider that this listener trusts, if any
+     * @throws IllegalArgumentException with a user-facing message if the config is invalid
      */
     public LoginPolicy(
             PortConfig port,
@@ -105,7 +103,7 @@ public final class LoginPolicy {
         }
     }
 
-    /** Whether there is anybody who could log in here. */
+    /** Returns whether any user can authenticate on this listener. */
     public boolean hasUsers() {
         return issuer.isPresent()
                 || !cluster.get().credentials().isEmpty()
@@ -113,7 +111,7 @@ public final class LoginPolicy {
                         .anyMatch(mechanism -> !jaasUsers(port, mechanism).isEmpty());
     }
 
-    /** Passwords that the settings of the listener have, by user; none where nobody can log in with one. */
+    /** Returns the passwords in the listener's config, by user. Empty if password authentication is not enabled. */
     public Map<String, Secret> passwords() {
         return mechanisms.isEmpty() || mechanisms.contains(PLAIN) ? jaasUsers(port, PLAIN) : Map.of();
     }
@@ -122,7 +120,7 @@ public final class LoginPolicy {
         return Optional.ofNullable(users.get(mechanism)).orElseThrow();
     }
 
-    /** What a client may choose from. */
+    /** Returns the mechanisms offered to a client. */
     List<String> mechanisms(Peer peer) {
         if (!mechanisms.isEmpty()) {
             return mechanisms;
@@ -134,7 +132,7 @@ public final class LoginPolicy {
                         .toList();
     }
 
-    /** The server's side of a login with one of these mechanisms. */
+    /** Starts the server side of an exchange with one of the offered mechanisms. */
     LoginExchange begin(String mechanism) {
         if (mechanism.equals(TOKEN)) {
             return issuer.orElseThrow().login();
@@ -145,16 +143,17 @@ public final class LoginPolicy {
     }
 
     /**
-     * What the login of a user stands on: when it changes, the login is void.
+     * Returns the credential on which a user's authentication is based. If it changes, the authentication is no longer
+     * valid.
      *
-     * @param token id of the delegation token that was shown instead of a password
+     * @param token the ID of the delegation token used instead of a password
      */
     Object basis(String user, String mechanism, Optional<String> token) {
         if (token.isPresent()) {
             return tokens.counts(token.get());
         }
         if (mechanism.equals(TOKEN)) {
-            return TOKEN; // The issuer alone vouches for the user, for as long as the token says.
+            return TOKEN; // Only the identity provider authenticates this user, for the lifetime of the token.
         }
         UserDirectory directory = directory(mechanism);
         return ScramMechanism.named(mechanism)
@@ -165,34 +164,34 @@ public final class LoginPolicy {
                         directory.credential(user, ScramMechanism.SHA_256)));
     }
 
-    /** Has a connection look at its login, on its event loop, whenever users are changed. */
+    /** Registers a check that runs on the connection's event loop whenever the users change. */
     void watch(Channel channel, Runnable look) {
         Runnable onEventLoop = () -> channel.eventLoop().execute(look);
         looks.add(onEventLoop);
         channel.closeFuture().addListener(closed -> looks.remove(onEventLoop));
     }
 
-    /** Ends the connections of users who are gone or have another password. */
+    /** Closes the connections of users who were deleted or whose password changed. */
     public void usersChanged() {
         looks.forEach(Runnable::run);
     }
 
-    /** Ends when an exchange of this mechanism that could not answer may know more, or never will. */
+    /** Completes when a deferred exchange of this mechanism can be retried, or when no update will come. */
     Future<Void> news(String mechanism) {
         return mechanism.equals(TOKEN) ? issuer.orElseThrow().news() : Future.succeededFuture();
     }
 
     /**
-     * Time that a login counts; 0 for as long as the connection lives.
+     * Returns the session lifetime; 0 means the lifetime of the connection.
      *
-     * @param ownMs how long what the client has shown counts; 0 for ever
+     * @param ownMs the remaining lifetime of the client's credential; 0 for no limit
      */
     long lifetimeMs(String mechanism, long ownMs) {
         long mostMs = port.number(mechanism.toLowerCase(Locale.ROOT) + ".connections.max.reauth.ms");
         return ownMs == 0 || mostMs == 0 ? ownMs + mostMs : Math.min(ownMs, mostMs);
     }
 
-    /** The users of the cluster; the same as before as long as nobody has changed them. */
+    /** Returns the cluster's users. The instance stays the same until they change. */
     Users users() {
         return cluster.get();
     }

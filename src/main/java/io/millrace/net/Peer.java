@@ -5,10 +5,10 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 
 /**
- * Both ends of a connection. Immutable.
+ * The endpoints of a connection. Immutable.
  *
- * @param clientHost address the client connects from
- * @param localHost address on which the client reached this node, without brackets or scope
+ * @param clientHost the client's address
+ * @param localHost the address at which the client reached this broker, without brackets or scope
  */
 record Peer(String clientHost, int clientPort, String localHost, int localPort, String listener) {
     static Peer of(Channel channel, String listener) {
@@ -22,7 +22,7 @@ record Peer(String clientHost, int clientPort, String localHost, int localPort, 
         return clientHost.startsWith("127.") || clientHost.equals("0:0:0:0:0:0:0:1") || clientHost.equals("::1");
     }
 
-    /** Host and port the client connects from, for logs. */
+    /** Returns the client's host and port, for logging. */
     String clientAddress() {
         return clientHost + ":" + clientPort;
     }

@@ -1,6 +1,6 @@
 package io.millrace.net;
 
-/** What a stranger sent, short enough for a log, which itself sees to it that it stays one line. Stateless. */
+/** Truncates untrusted input for logging. The logger itself keeps each message on one line. Stateless. */
 final class Printable {
     private static final int MAX_LENGTH = 100;
 

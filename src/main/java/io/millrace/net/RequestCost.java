@@ -20,7 +20,7 @@ final class RequestCost {
 
     private RequestCost() {}
 
-    /** What is reserved for a request of this length before it is read. */
+    /** Returns the bytes to reserve for a request of this length before it is read. */
     static int of(short apiKey, int length) {
         if (apiKey == ApiKeys.PRODUCE.id) {
             return Math.max(MIN_BYTES, length);

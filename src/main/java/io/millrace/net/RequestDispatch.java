@@ -26,8 +26,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The way from a frame to a handler and from its answer to bytes; the same for all connections. Thread-safe because it
- * is immutable; each exchange stays on the event loop of its connection.
+ * Routes requests to their handlers and encodes the responses. Shared by all connections. Immutable and thread-safe;
+ * each exchange stays on its connection's event loop.
  */
 final class RequestDispatch {
     private static final Logger log = LoggerFactory.getLogger(RequestDispatch.class);
@@ -51,7 +51,9 @@ final class RequestDispatch {
         return decoder.decode(frame);
     }
 
-    /** Calls the handler; {@code finished} runs on the event loop, at once or later, when the exchange is finished. */
+    /**
+     * Calls the handler. When the exchange completes, immediately or later, {@code finished} runs on the event loop.
+     */
     void handle(Exchange exchange, Executor eventLoop, Consumer<Exchange> finished) {
         long beganNanos = clock.nowNanos();
         invoke(exchange)
@@ -66,7 +68,7 @@ final class RequestDispatch {
                 }));
     }
 
-    /** Has the exchange say that it was refused, without a handler. */
+    /** Completes the exchange with an error, without calling a handler. */
     void refuse(Exchange exchange, AccessRefused why) {
         fail(exchange, why);
     }
@@ -98,7 +100,7 @@ final class RequestDispatch {
         }
     }
 
-    /** Tells a client of an unknown ApiVersions version which versions of ApiVersions there are (KIP-511). */
+    /** Lists the supported ApiVersions versions for a client that sent an unsupported one (KIP-511). */
     private ApiVersionsResponseData chooseAgain() {
         ApiVersionsResponseData answer = new ApiVersionsResponseData().setErrorCode(Errors.UNSUPPORTED_VERSION.code());
         apis.find(ApiKeys.API_VERSIONS)
@@ -129,7 +131,10 @@ final class RequestDispatch {
         }
     }
 
-    /** Empty where none is wanted, or Kafka's classes cannot make one: they know what Kafka's clients send, and this need not be such a request. */
+    /**
+     * Returns empty if no response is expected or Kafka's classes cannot build one. They assume requests from Kafka's
+     * own clients, which this one need not be.
+     */
     private static Optional<AbstractResponse> errorResponse(Exchange exchange, ApiException told) {
         try {
             return Optional.ofNullable(exchange.request().body().getErrorResponse(0, told));
@@ -143,7 +148,7 @@ final class RequestDispatch {
         }
     }
 
-    /** The answer's bytes; empty when none is wanted. */
+    /** Encodes the response, or returns empty if none is expected. */
     Optional<EncodedResponse> encode(Exchange exchange, boolean lowOnMemory) {
         Request request = exchange.request();
         return exchange.answer()

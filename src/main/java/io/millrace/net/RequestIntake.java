@@ -16,15 +16,18 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns the bytes of one connection into request frames, within the node's {@link RequestMemory}. Confined to the connection's
- * event loop.
+ * Turns the bytes of one connection into request frames, within the broker's {@link RequestMemory}. Confined to the
+ * connection's event loop.
  *
- * <p>After its first kilobyte, a frame is read only when memory for all of it is reserved. Partly read frames therefore never wait
- * for each other. A frame that arrives slowly while other connections wait gives its reservation back and continues in the spool
- * file, piece by piece; once complete it is loaded under a new reservation.
+ * <p>After its first kilobyte, a frame is read only when memory for all of it is reserved. Partly read frames therefore
+ * never wait for each other. A frame that arrives slowly while other connections wait releases its reservation and
+ * continues in the spool file, chunk by chunk. Once complete, it is loaded under a new reservation.
  */
 final class RequestIntake {
-    /** The only request of a connection needs no reservation up to this size: the cost of a connection includes it. */
+    /**
+     * A connection's only in-flight request needs no reservation up to this size, which is included in the cost of a
+     * connection.
+     */
     private static final int FREE_FRAME_BYTES = 512;
 
     /** The first bytes of a frame that must arrive before memory is reserved for it. A claimed length alone reserves nothing. */
@@ -63,18 +66,18 @@ final class RequestIntake {
     private int bufferedBytes;
     private boolean closed;
 
-    /** The connection, as its intake sees it. */
+    /** The callbacks from the intake to its connection. */
     interface Listener {
-        /** A wait for memory has begun. */
+        /** Called when a wait for memory begins. */
         void waitsForMemory();
 
-        /** A wait for memory or for the disk has ended. */
+        /** Called when a wait for memory or for the disk ends. */
         void mayContinue();
 
-        /** The stream cannot be read any further. */
+        /** Called when the stream cannot be read any further. */
         void reject(String reason);
 
-        /** Why a frame of this length is not accepted from this client now. */
+        /** Returns the reason why this client may not currently send a frame of this length, if any. */
         Optional<String> lengthViolation(int length);
     }
 
@@ -113,7 +116,7 @@ final class RequestIntake {
         return Math.max(MIN_TLS_READ_BYTES, reservation.isHeld() ? expectedBytes() - frames.pendingBytes() : 0);
     }
 
-    /** Takes over bytes that were read. */
+    /** Takes ownership of received bytes. */
     void received(ByteBuf bytes) {
         frames.received(bytes);
     }
@@ -170,8 +173,8 @@ final class RequestIntake {
         }
         boolean free = frameBytes <= FREE_FRAME_BYTES && budget.isIdle();
         if (!free && !reservation.tryReserve(lanes(), costBytes())) {
-            // A frame that needs most of the pool would have it drained before the client has shown that it sends the
-            // rest.
+            // Otherwise a frame that needs most of the pool would drain it before the client has shown that it will
+            // send the rest.
             if (!complete && costBytes() > lanes().limitBytes() / 2) {
                 spool();
                 return null;
@@ -243,7 +246,7 @@ final class RequestIntake {
         }
     }
 
-    /** Releases the reservation of the last frame, which was no request. */
+    /** Releases the reservation of the last frame, which was not a request. */
     void discharge() {
         reservation.release();
     }
@@ -310,7 +313,7 @@ final class RequestIntake {
         return isProduce() ? bytes : Math.min(bytes, requests.decoded().limitBytes() / 2);
     }
 
-    /** Frees the read buffer if it is not needed, and reports what remains to the node. */
+    /** Frees the read buffer if it is not needed, and reports the remaining size to the broker-wide accounting. */
     void trim() {
         if (reservation.isHeld()) {
             frames.trim();
@@ -324,7 +327,7 @@ final class RequestIntake {
         }
     }
 
-    /** Frees everything, because the connection is gone. */
+    /** Releases all resources after the connection has closed. */
     void close() {
         closed = true;
         frames.release();

@@ -16,14 +16,16 @@ import org.apache.kafka.common.requests.MetadataRequest;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the responses of one connection within the node's {@link ResponseMemory}. Confined to the connection's event loop.
+ * Keeps the responses of one connection within the broker's {@link ResponseMemory}. Confined to the connection's event
+ * loop.
  *
  * <ul>
- *   <li>A <b>query</b> changes nothing, and its response can be far larger than its request. If the response does not fit, it is
- *       dropped, and the query is handled again once that much memory is reserved. A waiting client therefore holds nothing.
- *   <li>A <b>fetch</b> cannot be repeated. When memory is low it returns fewer bytes, and one for many partitions waits for a
- *       reservation before it begins.
- *   <li>Any other response is about as large as its request, which was admitted already. It is counted and sent.
+ * <li>A <b>query</b> changes nothing, and its response can be far larger than its request. If the response does not
+ *     fit, it is dropped, and the query is handled again once that much memory is reserved. A waiting client therefore
+ *     holds nothing.
+ * <li>A <b>fetch</b> cannot be repeated. When memory is low it returns fewer bytes, and a fetch for many partitions
+ *     waits for a reservation before it begins.
+ * <li>Any other response is about as large as its request, which has already been admitted. It is counted and sent.
  * </ul>
  */
 final class ResponseAdmission {
@@ -103,8 +105,9 @@ final class ResponseAdmission {
 
     private boolean mayBeginQuery(Exchange exchange) {
         if (current == null && asksForAllTopics(exchange) && memory.allTopicsBytes() > MemoryLanes.SMALL_BYTES) {
-            neededBytes =
-                    memory.allTopicsBytes(); // The usual large query need not be built to learn that it must wait.
+            neededBytes = memory
+                    .allTopicsBytes(); // For the most common large query, the need to wait is known without building
+                                       // the response.
         }
         current = exchange;
         return (neededBytes == 0 || reservation.reserve(memory.encoded(), neededBytes))
@@ -156,7 +159,7 @@ final class ResponseAdmission {
         return memory.isLow();
     }
 
-    /** The handler of a request has finished. */
+    /** Called when the handler of a request has finished. */
     @SuppressWarnings("ReferenceEquality")
     void finished(Exchange exchange) {
         if (current == exchange) {
@@ -209,7 +212,7 @@ final class ResponseAdmission {
         return pool;
     }
 
-    /** The request has left the connection's queue, with or without a response. */
+    /** Called when a request leaves the connection's queue, with or without a response. */
     @SuppressWarnings("ReferenceEquality")
     void answered(Exchange exchange) {
         if (current == exchange) {

@@ -5,19 +5,20 @@ import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Requests of one connection in the order they came; handlers may finish in any order, answers leave in this one.
+ * The requests of one connection in arrival order. Handlers may finish in any order, but responses are sent in this
+ * one.
  *
- * <p>Confined to the connection's event loop. Bounded by the connection's budget, which every request is charged to.
+ * <p>Confined to the connection's event loop. Bounded by the connection's budget, to which every request is charged.
  */
 final class ResponseQueue {
     private final Deque<Exchange> waiting = new ArrayDeque<>(1);
 
-    /** Reserves the next place for the answer of {@code exchange}. */
+    /** Reserves the next slot for the response of {@code exchange}. */
     void open(Exchange exchange) {
         waiting.add(exchange);
     }
 
-    /** Puts the exchange that was taken last back in its place. */
+    /** Returns the most recently taken exchange to the head of the queue. */
     void reopen(Exchange exchange) {
         waiting.addFirst(exchange);
     }

@@ -27,7 +27,7 @@ final class ResponseWriter {
     private final Consumer<IOException> recordsLost;
     private final Runnable unblocked;
 
-    /** For how long other connections have waited since this client last finished reading a response. */
+    /** How long other connections have waited since this client last finished reading a response. */
     private long blockingMs;
 
     /**
@@ -79,7 +79,7 @@ final class ResponseWriter {
         return true;
     }
 
-    /** Why the connection must be closed. Called periodically while connections wait for memory. */
+    /** Returns the reason for closing the connection, if any. Called periodically while connections wait for memory. */
     Optional<String> checkProgress() {
         boolean holdsRequests =
                 !mayWrite() && budget.inFlightBytes() > MemoryLanes.SMALL_BYTES && requests.waiterCount() > 0;

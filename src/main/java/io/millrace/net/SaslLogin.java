@@ -26,8 +26,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A login by SASL, which Kafka's protocol carries in two kinds of requests (KIP-43, 152), and its renewal on a living connection
- * (KIP-368).
+ * SASL authentication through the SaslHandshake and SaslAuthenticate requests (KIP-43, KIP-152), including
+ * re-authentication on an open connection (KIP-368).
  *
  * <pre>
  *   OPEN --handshake--> CHOSEN --messages--> IN --handshake--> CHOSEN …
@@ -46,13 +46,13 @@ final class SaslLogin extends Login implements SaslDialog {
     private State state = State.OPEN;
     private String mechanism = "";
     private @Nullable LoginExchange exchange;
-    /** What a client was told that will not be let in, until it has answered. */
+    /** The error sent to a client that will be rejected, kept until the client responds. */
     private LoginStep.@Nullable Objection objection;
-    /** The users as they were when {@link #exchange} began. */
+    /** The users at the time when {@link #exchange} began. */
     private Users asked = Users.NONE;
-    /** The users as they were when this login was last looked at. */
+    /** The users at the time when the session was last checked. */
     private Users seen = Users.NONE;
-    /** The login that counts; null until there was one. */
+    /** The current session; null until the first successful authentication. */
     private @Nullable Session session;
 
     private enum State {
@@ -63,11 +63,11 @@ final class SaslLogin extends Login implements SaslDialog {
     }
 
     /**
-     * A login that succeeded.
+     * An authenticated session.
      *
-     * @param basis what it stands on; see {@link LoginPolicy#basis}
-     * @param token id of the delegation token that was shown instead of a password
-     * @param lifetimeMs 0 for ever
+     * @param basis the credential on which the session is based; see {@link LoginPolicy#basis}
+     * @param token the ID of the delegation token used instead of a password
+     * @param lifetimeMs 0 for no limit
      */
     private record Session(
             String user, String mechanism, Optional<String> token, Object basis, long beganNanos, long lifetimeMs) {
@@ -251,7 +251,7 @@ final class SaslLogin extends Login implements SaslDialog {
                 : Future.succeededFuture(now.answer(message));
     }
 
-    /** Notes how a login ended, if it did. */
+    /** Records the outcome if this step ends the exchange. */
     private LoginStep settle(LoginStep step) {
         Session before = session;
         if (step instanceof LoginStep.Done done) {
@@ -297,7 +297,7 @@ final class SaslLogin extends Login implements SaslDialog {
         return refused;
     }
 
-    /** Whoever guesses passwords has to wait for each answer. */
+    /** Delays a response to slow down password guessing. */
     private <T> Future<T> later(T answer, int delayMs) {
         if (delayMs == 0) {
             return Future.succeededFuture(answer);

@@ -12,8 +12,8 @@ import java.nio.ByteBuffer;
 import java.util.function.Consumer;
 
 /**
- * A record slice read piece by piece, for sockets that must see the bytes (TLS). Owned by the socket it was written to;
- * at most one chunk is in memory at a time.
+ * Reads a record slice in chunks, for sockets that cannot use zero-copy (TLS). Owned by the socket it was written to.
+ * At most one chunk is in memory at a time.
  */
 final class SliceChunks implements ChunkedInput<ByteBuf> {
     /** Left free in each chunk, so that the encrypted chunk still fits the allocator's size class. */
@@ -24,13 +24,13 @@ final class SliceChunks implements ChunkedInput<ByteBuf> {
     private final ResponseMemory memory;
     private int position;
 
-    /** The last chunk. The socket asks for the next one only when it has sent this one. */
+    /** The size of the last chunk. The socket requests the next chunk only after sending it. */
     private int heldBytes;
 
     /**
      * Wraps a slice.
      *
-     * @param lost told when the records cannot be read, so that the rest of the answer cannot be sent
+     * @param lost called if the records cannot be read, so that the rest of the response cannot be sent
      */
     SliceChunks(RecordSlice slice, ResponseMemory memory, Consumer<IOException> lost) {
         this.memory = memory;
@@ -74,7 +74,7 @@ final class SliceChunks implements ChunkedInput<ByteBuf> {
 
     @Deprecated
     @Override
-    @SuppressWarnings("InlineMeSuggester") // Nobody of ours calls it.
+    @SuppressWarnings("InlineMeSuggester") // Our code never calls this overload.
     public ByteBuf readChunk(ChannelHandlerContext context) throws IOException {
         return readChunk(context.alloc());
     }

@@ -7,11 +7,11 @@ import java.nio.ByteBuffer;
 import java.util.function.Consumer;
 
 /**
- * A record slice as Netty wants it for zero-copy sending. Owned by the socket it was written to; closes the slice when
- * it was sent or when the socket died, and never the file, which others read too.
+ * Adapts a record slice to a Netty file region for zero-copy sending. Owned by the socket it was written to. Closes the
+ * slice once it is sent or the socket closes, but never the file, which other readers share.
  *
- * <p>Netty's own kind of region, because native sockets copy what any other one holds. They take the file's descriptor out of the
- * JDK's channel: one that a test wraps is for sockets of the JDK.
+ * <p>It extends Netty's own region class because native sockets copy the content of any other. They extract the file
+ * descriptor from the JDK's channel, so a channel that a test wraps works only with JDK sockets.
  */
 final class SliceRegion extends DefaultFileRegion {
     private final RecordSlice slice;
@@ -20,8 +20,8 @@ final class SliceRegion extends DefaultFileRegion {
     /**
      * Wraps a slice.
      *
-     * @param lost told when the records are gone, so that the rest of the answer cannot be sent
-     * @throws IOException when the file cannot be opened; the slice is still the caller's
+     * @param lost called if the records no longer exist, so that the rest of the response cannot be sent
+     * @throws IOException if the file cannot be opened; the caller still owns the slice
      */
     SliceRegion(RecordSlice slice, Consumer<IOException> lost) throws IOException {
         super(slice.channel(), slice.position(), slice.sizeBytes());
@@ -29,7 +29,7 @@ final class SliceRegion extends DefaultFileRegion {
         this.lost = lost;
     }
 
-    /** Does not do what it overrides, which closes the file. */
+    /** Does not call the superclass method, which would close the file. */
     @Override
     protected void deallocate() {
         try {
@@ -41,12 +41,15 @@ final class SliceRegion extends DefaultFileRegion {
         }
     }
 
-    /** A socket that finds the file too short closes, as it does when the client has left: the file tells which it was. */
+    /**
+     * The socket closes both if the file is too short and if the client disconnects. Checking the file distinguishes
+     * the two.
+     */
     private void lookForTheRest() {
         try {
             if (slice.channel().size() < position() + count()) {
-                int unused =
-                        slice.read(ByteBuffer.allocate(1), slice.sizeBytes() - 1); // Fails, and says which file it is.
+                int unused = slice.read(
+                        ByteBuffer.allocate(1), slice.sizeBytes() - 1); // Throws an exception that names the file.
             }
         } catch (IOException gone) {
             lost.accept(gone);

@@ -12,25 +12,25 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Writes the parts of an answer to the socket, without flushing: record slices as file regions where the socket can, in
- * chunks where it cannot. Confined to the connection's event loop. Every part is released by the socket, also when it
- * is closed already.
+ * Writes the parts of a response to the socket, without flushing. Record slices are sent as file regions if the socket
+ * supports them, and otherwise in chunks. Confined to the connection's event loop. The socket releases every part, even
+ * if it is already closed.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // A write that fails closes the socket; the last part tells who waits.
+@SuppressWarnings("FutureReturnValueIgnored") // A failed write closes the socket; the last part notifies the caller.
 public final class SliceWriter {
     private final boolean zeroCopy;
     private final ResponseMemory memory;
 
     /**
-     * Chooses the way for one connection.
+     * Creates a writer for one connection.
      *
-     * @param zeroCopy false under TLS, whose pipeline must contain a chunked write handler
+     * @param zeroCopy false with TLS, whose pipeline must contain a chunked write handler
      */
     public SliceWriter(boolean zeroCopy) {
-        this(zeroCopy, new ResponseMemory(Long.MAX_VALUE)); // For the few sockets between nodes: always full chunks.
+        this(zeroCopy, new ResponseMemory(Long.MAX_VALUE)); // The few inter-broker sockets always use full-size chunks.
     }
 
-    /** The same for a client, whose chunks shrink as {@code memory} fills. */
+    /** Creates a writer for a client connection, whose chunks shrink as {@code memory} fills. */
     SliceWriter(boolean zeroCopy, ResponseMemory memory) {
         this.memory = memory;
         this.zeroCopy = zeroCopy;
@@ -39,8 +39,9 @@ public final class SliceWriter {
     /**
      * Writes all parts.
      *
-     * @param done completes with the last part
-     * @param lost told when records cannot be read any more: half an answer is out, so the connection has to be closed
+     * @param done completes when the last part is written
+     * @param lost called if records can no longer be read; the response is then partly sent, so the connection must be
+     *     closed
      */
     public void write(
             ChannelHandlerContext channel, EncodedResponse response, ChannelPromise done, Consumer<IOException> lost) {
@@ -71,7 +72,7 @@ public final class SliceWriter {
         } catch (IOException unreadable) {
             records.close();
             lost.accept(unreadable);
-            return Unpooled.EMPTY_BUFFER; // For a socket that is closed by now.
+            return Unpooled.EMPTY_BUFFER; // The socket is closed by now.
         }
     }
 }

@@ -11,8 +11,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Has every connection check whether its client holds memory without making progress. It runs only while a connection waits for
- * memory, so that requests need no timer of their own. Thread-safe; the connections of an event loop are confined to that loop.
+ * Makes every connection check whether its client holds memory without making progress. It runs only while a connection
+ * waits for memory, so that requests need no timer of their own. Thread-safe; the connections of an event loop are
+ * confined to that loop.
  */
 final class SlowClientMonitor {
     static final long INTERVAL_MS = 200;
@@ -39,7 +40,7 @@ final class SlowClientMonitor {
         private void check() {
             scheduled.set(false);
             if (memory.waiterCount() > 0) {
-                schedule(); // First, so that the checks survive an exception.
+                schedule(); // Reschedule first, so that the checks survive an exception.
                 List.copyOf(connections).forEach(KafkaConnection::yieldIfSlow);
             }
         }

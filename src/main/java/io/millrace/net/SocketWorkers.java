@@ -14,10 +14,11 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Worker threads that watch sockets too: they may wait for files as others do, and what a socket of theirs brings needs no hand-over.
- * Vert.x's own event loops must not wait, and its workers have no sockets.
+ * Worker threads that also poll sockets. They may block on file I/O like other workers, and data from their sockets
+ * needs no thread handoff. Vert.x's own event loops must not block, and its workers have no sockets.
  *
- * <p>Thread-safe because the map is concurrent. Bounded by the names that its callers have. The threads end with Vert.x.
+ * <p>Thread-safe because the map is concurrent. Bounded by the number of thread names that callers use. The threads
+ * stop with Vert.x.
  */
 public final class SocketWorkers {
     private static final long END_MS_MAX = 1_000;
@@ -29,7 +30,7 @@ public final class SocketWorkers {
         this.vertx = (VertxInternal) vertx;
     }
 
-    /** Makes a context on the thread of that name, which begins with its first context. */
+    /** Creates a context on the named thread, which is started for its first context. */
     public Context on(String threadName) {
         return vertx.contextBuilder()
                 .withThreadingModel(ThreadingModel.EVENT_LOOP)

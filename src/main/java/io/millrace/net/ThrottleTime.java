@@ -6,7 +6,7 @@ import java.lang.invoke.MethodType;
 import java.util.Optional;
 import org.apache.kafka.common.protocol.ApiMessage;
 
-/** Tells a client in an answer how long it is to be quiet. Most answers have a field for it, and no common type. Stateless. */
+/** Sets the throttle time of a response. Most responses have the field, but they share no common type. Stateless. */
 final class ThrottleTime {
     private static final ClassValue<Optional<MethodHandle>> SETTERS = new ClassValue<>() {
         @Override

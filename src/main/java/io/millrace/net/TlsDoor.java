@@ -9,8 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks at the first byte on a TLS port and makes way for TLS, or says in the log that somebody speaks plain text. Owned by the event
- * loop of its socket.
+ * Inspects the first byte on a TLS listener and either hands over to the TLS handler or logs that the client speaks
+ * plaintext. Confined to the socket's event loop.
  */
 final class TlsDoor extends ByteToMessageDecoder {
     private static final Logger log = LoggerFactory.getLogger(TlsDoor.class);
@@ -25,7 +25,7 @@ final class TlsDoor extends ByteToMessageDecoder {
     }
 
     @Override
-    @SuppressWarnings("FutureReturnValueIgnored") // Nobody waits for a refused connection to be closed.
+    @SuppressWarnings("FutureReturnValueIgnored") // Nothing waits for a rejected connection to close.
     protected void decode(ChannelHandlerContext channel, ByteBuf received, List<Object> out) {
         if (received.getUnsignedByte(received.readerIndex()) == TLS_HANDSHAKE) {
             channel.pipeline()

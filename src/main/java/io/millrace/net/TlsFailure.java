@@ -3,11 +3,11 @@ package io.millrace.net;
 import java.security.cert.CertificateException;
 import java.util.Locale;
 
-/** Why a TLS handshake failed, in words that say what to do. Stateless. */
+/** Translates TLS handshake failures into actionable messages. Stateless. */
 final class TlsFailure {
     private TlsFailure() {}
 
-    /** Whoever judges certificates has said what is wrong with one. */
+    /** Returns whether the trust manager has already logged this certificate failure. */
     static boolean isToldAlready(Throwable thrown) {
         Throwable cause = thrown;
         while (cause != null && !(cause instanceof CertificateException)) {

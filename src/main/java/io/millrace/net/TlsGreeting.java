@@ -15,10 +15,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sees how a TLS handshake ends: notes whose certificate the client showed, or says in the log why there is no connection. Owned by
- * the event loop of its socket.
+ * Handles the completion of a TLS handshake: records the principal of the client certificate, or logs why the handshake
+ * failed. Confined to the socket's event loop.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // Nobody waits for a refused connection to be closed.
+@SuppressWarnings("FutureReturnValueIgnored") // Nothing waits for a rejected connection to close.
 final class TlsGreeting extends ChannelInboundHandlerAdapter {
     private static final Logger log = LoggerFactory.getLogger(TlsGreeting.class);
 
@@ -69,7 +69,7 @@ final class TlsGreeting extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** Where a login by name follows, that one counts. */
+    /** If SASL authentication follows, its principal takes precedence. */
     private void enter(String name) {
         login.is(name, Set.of());
         if (login.dialog() == SaslDialog.NONE) {
@@ -87,7 +87,7 @@ final class TlsGreeting extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** A broken TLS connection is an end like others; during the handshake it was told of already. */
+    /** A broken TLS connection is an ordinary disconnect. A failure during the handshake has already been logged. */
     @Override
     public void exceptionCaught(ChannelHandlerContext channel, Throwable cause) {
         if (cause instanceof DecoderException && cause.getCause() instanceof SSLException broken) {

@@ -23,13 +23,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * TLS of one listener. Thread-safe: what new connections are made with is one immutable value behind a volatile reference, so that
- * new keys disturb nobody who is connected.
+ * The TLS context of one listener. Thread-safe: new connections use an immutable value held in a volatile field, so
+ * reloading keys does not affect existing connections.
  */
 public final class TlsPort {
     private static final Logger log = LoggerFactory.getLogger(TlsPort.class);
 
-    /** With the JVM's first compiler the JDK is four times as fast with these as with AES. */
+    /** With C1, the JDK runs these suites four times as fast as AES. */
     private static final List<String> FAST_FOR_JDK = List.of(
             "TLS_CHACHA20_POLY1305_SHA256",
             "TLS_ECDHE_ECDSA_WITH_CHACHA20_POLY1305_SHA256",
@@ -51,7 +51,10 @@ public final class TlsPort {
         this.context = context(settings, keys);
     }
 
-    /** Whether BoringSSL does the work; loads it, which takes half a second of processor time once. Says so when it cannot. */
+    /**
+     * Returns whether BoringSSL is used. The first call loads it, which takes half a second of CPU time. Logs if it
+     * cannot be loaded.
+     */
     public static boolean isNative() {
         if (!OpenSsl.isAvailable()) {
             log.warn(
@@ -62,7 +65,7 @@ public final class TlsPort {
         return OpenSsl.isAvailable();
     }
 
-    /** Takes new keys for the connections that are made from now on. */
+    /** Installs new keys for subsequent connections. */
     public void renew(TlsSettings settings, LoadedKeys keys) throws UnusableKeysException {
         context = context(settings, keys);
     }
@@ -93,13 +96,16 @@ public final class TlsPort {
         }
     }
 
-    /** Whether a cipher suite can be used with one of these versions of TLS; version 1.3 has suites of its own. */
+    /** Returns whether a cipher suite works with any of these TLS versions. TLS 1.3 has its own suites. */
     private static boolean fits(String suite, List<String> protocols) {
         String version = OF_VERSION_13.matcher(suite).matches() ? "TLSv1.3" : "TLSv1.2";
         return OpenSsl.isCipherSuiteAvailable(suite) && protocols.contains(version);
     }
 
-    /** What BoringSSL tells a client is in the number of an exception; without one it speaks of an internal error. */
+    /**
+     * BoringSSL derives the alert for the client from the exception's error code. Without a code it sends
+     * internal_error.
+     */
     public static CertificateException withAlert(CertificateException refused) {
         return refused instanceof UnknownAuthorityException
                 ? new OpenSslCertificateException(
@@ -115,12 +121,12 @@ public final class TlsPort {
         };
     }
 
-    /** What owners of certificates are called here. */
+    /** Returns the mapping from certificate subjects to principal names. */
     PrincipalMapping names() {
         return names;
     }
 
-    /** The first handler of a new socket. */
+    /** Returns the first handler for a new socket. */
     ChannelHandler door(Peer peer) {
         return new TlsDoor(context, peer);
     }

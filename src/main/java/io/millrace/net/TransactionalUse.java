@@ -5,14 +5,14 @@ import org.apache.kafka.common.message.InitProducerIdRequestData;
 import org.apache.kafka.common.message.ProduceRequestData;
 
 /**
- * Whether a connection is that of a transactional producer. Such a one has to be told when its login does not stand any more: if its
- * connection just ends, and the next one is refused, Kafka's client forgets the request that ends the transaction and waits for its answer in
- * {@code close()} for ever. Confined to the connection's event loop.
+ * Tracks whether a connection belongs to a transactional producer, which must get an error when its authentication is
+ * no longer valid. If the connection simply closes and the reconnect is rejected, Kafka's client drops the request that
+ * ends the transaction and waits forever for its response in {@code close()}. Confined to the connection's event loop.
  */
 final class TransactionalUse {
     private boolean seen;
 
-    /** Looks at a request; whether it is about a transaction. */
+    /** Inspects a request and returns whether it is transactional. */
     boolean note(Request request) {
         boolean transactional = isTransactional(request);
         seen |= transactional;

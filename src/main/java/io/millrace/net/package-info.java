@@ -1,5 +1,6 @@
 /**
- * Sockets: the Kafka server verticle, connections, ordered answers, zero-copy writes. May depend on api, protocol and config.
+ * The network layer: the Kafka server verticle, connections, response ordering and zero-copy writes. May depend on api,
+ * protocol and config.
  */
 @NullMarked
 package io.millrace.net;

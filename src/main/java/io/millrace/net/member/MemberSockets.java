@@ -20,21 +20,20 @@ import java.util.concurrent.ConcurrentHashMap;
 import javax.net.ssl.SSLException;
 
 /**
- * The TLS that sockets between nodes get. Thread-safe: what it remembers is, and is forgotten when there is too
- * much of it.
+ * Provides TLS for inter-broker sockets. Thread-safe: its cache is thread-safe, and is cleared when it grows too large.
  */
 public final class MemberSockets {
     private static final int ADDRESSES_MAX = 10_000;
     private static final String PROTOCOL = "TLSv1.3";
 
-    /** With the JVM's first compiler the JDK is four times as fast with the first one as with AES. */
+    /** With C1, the JDK runs the first suite four times as fast as AES. */
     private static final List<String> FAST_FOR_JDK = List.of("TLS_CHACHA20_POLY1305_SHA256", "TLS_AES_128_GCM_SHA256");
 
     private final boolean required;
     private volatile Contexts contexts;
     private final Set<InetSocketAddress> secured = ConcurrentHashMap.newKeySet();
 
-    /** What new connections are made with, by who opens them. */
+    /** The TLS contexts for new inbound and outbound connections. */
     private record Contexts(SslContext server, SslContext client) {
         static Contexts of(MemberKeys keys) throws UnusableKeysException {
             try {
@@ -52,13 +51,17 @@ public final class MemberSockets {
         }
     }
 
-    /** @param required false: nodes without TLS are served as well, and connected to without it */
+    /**
+     * Creates the TLS contexts from the keys.
+     *
+     * @param required if false, plaintext connections from and to brokers without TLS are also allowed
+     */
     public MemberSockets(MemberKeys keys, boolean required) throws UnusableKeysException {
         this.required = required;
         this.contexts = Contexts.of(keys);
     }
 
-    /** Takes new keys for the connections that are made from now on. */
+    /** Installs new keys for subsequent connections. */
     public void renew(MemberKeys keys) throws UnusableKeysException {
         contexts = Contexts.of(keys);
     }
@@ -73,7 +76,7 @@ public final class MemberSockets {
                 .build();
     }
 
-    /** Another node has said that it takes TLS there. */
+    /** Records that another broker has announced TLS support at this address. */
     public void isSecured(String host, int port) {
         if (secured.size() >= ADDRESSES_MAX) {
             secured.clear();
@@ -85,12 +88,12 @@ public final class MemberSockets {
         return required || secured.contains(remote);
     }
 
-    /** Whether records can go from files to a socket as they are. */
+    /** Returns whether the socket is unencrypted, so that records can be sent with zero-copy. */
     public static boolean isPlain(ChannelPipeline pipeline) {
         return pipeline.get(SslHandler.class) == null && pipeline.get(OptionalSslHandler.class) == null;
     }
 
-    /** The first handler of a socket that another node has opened. */
+    /** Returns the first handler for an inbound socket from another broker. */
     ChannelHandler accepted(ByteBufAllocator allocator) {
         SslContext server = contexts.server();
         return required ? server.newHandler(allocator) : new OptionalSslHandler(server);

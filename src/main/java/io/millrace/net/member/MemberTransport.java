@@ -16,8 +16,8 @@ import io.vertx.core.net.TcpConfig;
 import java.net.SocketAddress;
 
 /**
- * The sockets of a node that has TLS in front of those between nodes. Vert.x's own TLS is either there or not, but while a cluster
- * changes to it node by node, each connection has to do as the other end can. Immutable.
+ * A transport that adds TLS to inter-broker sockets. Vert.x's own TLS is all or nothing, but during a rolling migration
+ * to TLS each connection must match what its peer supports. Immutable.
  */
 public final class MemberTransport extends GuardedTransport {
     private static final AttributeKey<Boolean> BETWEEN_NODES = AttributeKey.valueOf("millrace.between.nodes");
@@ -48,7 +48,7 @@ public final class MemberTransport extends GuardedTransport {
         }
     }
 
-    /** On a socket that is about to be opened; leaves those that are not for other nodes alone. */
+    /** Handles a socket that is about to connect. Ignores sockets that are not for other brokers. */
     private static final class Connecting extends ChannelOutboundHandlerAdapter {
         private final MemberSockets sockets;
 
@@ -62,12 +62,12 @@ public final class MemberTransport extends GuardedTransport {
             if (Boolean.TRUE.equals(socket.channel().attr(BETWEEN_NODES).get()) && sockets.isSecured(remote)) {
                 socket.pipeline().addAfter(HANDLER, "tls", sockets.connecting(socket.alloc()));
             }
-            var unused = socket.connect(remote, local, connected); // Who waits for it has the promise.
+            var unused = socket.connect(remote, local, connected); // The caller waits on the promise.
             socket.pipeline().remove(this);
         }
     }
 
-    /** On a port of this node; what it reads are the sockets that others have opened. */
+    /** Handles a server socket of this broker. The messages that it reads are accepted connections. */
     private static final class Accepting extends ChannelInboundHandlerAdapter {
         private final MemberSockets sockets;
 

@@ -1,6 +1,6 @@
 /**
- * TLS on the sockets between nodes: those of the event bus, which Vert.x opens itself, and those of replication. May depend on {@code
- * security} and on {@code net}.
+ * TLS for inter-broker sockets: those of the event bus, which Vert.x opens itself, and those of replication. May depend
+ * on {@code security} and on {@code net}.
  */
 @NullMarked
 package io.millrace.net.member;

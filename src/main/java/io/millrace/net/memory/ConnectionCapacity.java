@@ -13,20 +13,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The client connections that the heap and the open-file limit of a node allow, on all its ports together. Thread-safe.
+ * Limits client connections, across all ports, to what the broker's heap and open-file limit allow. Thread-safe.
  *
- * <p>Half of the open-file limit is for segment files. Connections get the other half less a reserve. They may exceed that by a
- * 32nd of the limit while a quarter of it is unused; if segment files need those descriptors later, idle ones are closed.
+ * <p>Half of the open-file limit is for segment files. Connections get the other half less a reserve. They may exceed
+ * that by 1/32 of the limit while a quarter of it is unused; if segment files need those descriptors later, idle ones
+ * are closed.
  *
- * <p>Neither protocol can lock out the other: HTTP gets at most half of the capacity, and its first connections are always
- * accepted, so that health checks and the console work on a full node.
+ * <p>Neither protocol can lock out the other: HTTP gets at most half of the capacity, and its first connections are
+ * always accepted, so that health checks and the console work on a full broker.
  */
 public final class ConnectionCapacity {
     private static final Logger log = LoggerFactory.getLogger(ConnectionCapacity.class);
 
     static final int GUARANTEED_HTTP_CONNECTIONS = 32;
 
-    /** File descriptors for the JVM, the sockets between nodes and the guaranteed HTTP connections. */
+    /** File descriptors for the JVM, the inter-broker sockets and the guaranteed HTTP connections. */
     static final int RESERVED_FILES = 192;
 
     private static final int HEADERS_DIVISOR = 4;
@@ -70,7 +71,11 @@ public final class ConnectionCapacity {
         }
     }
 
-    /** @param openFiles counts the descriptors that the process has open */
+    /**
+     * Starts with no connections.
+     *
+     * @param openFiles counts the descriptors that the process has open
+     */
     public ConnectionCapacity(HeapAccount heap, long fileLimit, LongSupplier openFiles, Clock clock) {
         this.openFiles = openFiles;
         this.heap = heap;
@@ -118,7 +123,7 @@ public final class ConnectionCapacity {
             return false;
         }
         long nowMs = clock.monotonicMs();
-        if (nowMs >= nextSampleMs) { // Counting lists a directory of /proc.
+        if (nowMs >= nextSampleMs) { // Counting is expensive: it lists a directory in /proc.
             nextSampleMs = nowMs + SAMPLE_INTERVAL_MS;
             filesToSpare = openFiles.getAsLong() < fileLimit / 4 * 3;
         }

@@ -19,11 +19,11 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A temporary file for incomplete request frames. A client that stalls in the middle of a frame gives its memory to other clients
- * this way, and keeps its connection and its request.
+ * A temporary file for incomplete request frames. It lets a client that stalls in the middle of a frame release its
+ * memory to other clients, while keeping its connection and its request.
  *
- * <p>The file exists only while it holds a frame, and on Unix it has no name, so a crash leaves nothing behind. Thread-safe. Every
- * method that can throw blocks on the disk and must not run on an event loop.
+ * <p>The file exists only while it holds a frame, and on Unix it is unlinked, so a crash leaves nothing behind.
+ * Thread-safe. Every method that can throw blocks on the disk and must not run on an event loop.
  */
 public final class FrameSpool implements Closeable {
     static final int BLOCK_BYTES = 16 << 10;
@@ -35,7 +35,11 @@ public final class FrameSpool implements Closeable {
     private @Nullable FileChannel file;
     private final AtomicLong usedBytes = new AtomicLong();
 
-    /** @param directories the file is created in the first of these that can be written */
+    /**
+     * Creates an empty spool.
+     *
+     * @param directories the file is created in the first of these that is writable
+     */
     public FrameSpool(List<Path> directories, long maxBytes) {
         this.directories = List.copyOf(directories);
         this.maxBytes = maxBytes;

@@ -11,12 +11,12 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A number of bytes that connections reserve and release, and the connections that wait for them. Thread-safe; the lock is taken
- * only while a connection waits.
+ * A pool of bytes that connections reserve and release, with a queue of waiting connections. Thread-safe; the lock is
+ * taken only while a connection waits.
  *
- * <p>A reservation is granted whole or not at all, so holders never wait for each other. One that exceeds the limit is granted when
- * the pool is empty. Waiters take turns: the oldest, so that none starves; then the smallest and the newest, so that an ordinary
- * client does not queue behind a whole crowd.
+ * <p>A reservation is granted in full or not at all, so holders never wait for each other. One that exceeds the limit
+ * is granted when the pool is empty. Grants rotate among the oldest waiter, so that none starves, and the smallest and
+ * the newest, so that an ordinary client does not queue behind a large backlog.
  */
 public final class MemoryPool {
     private static final int ORDERS = 3;
@@ -32,7 +32,7 @@ public final class MemoryPool {
     private long sequence;
     private int turn;
 
-    /** The waiter whose turn it is. It keeps the turn until it fits. */
+    /** The waiter that is next in line. It stays selected until its reservation fits. */
     private @Nullable Waiter chosen;
 
     /** A queued reservation. */

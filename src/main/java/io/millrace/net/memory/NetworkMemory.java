@@ -5,12 +5,12 @@ import io.netty.util.internal.PlatformDependent;
 import java.util.concurrent.Executor;
 
 /**
- * What the Kafka connections of one node share.
+ * The memory resources shared by a broker's Kafka connections.
  *
- * @param spoolThread runs the disk I/O of the spool, one task at a time and in order
+ * @param spoolThread runs the spool's disk I/O, one task at a time and in order
  */
 public record NetworkMemory(RequestMemory requests, ResponseMemory responses, FrameSpool spool, Executor spoolThread) {
-    /** Limits that are not configured follow the JVM's direct memory and heap. */
+    /** Derives any limits that are not configured from the JVM's direct memory and heap sizes. */
     public static NetworkMemory of(ConnectionConfig config, long heapBytes, FrameSpool spool, Executor spoolThread) {
         long directBytes = PlatformDependent.maxDirectMemory();
         long requestBytes = config.maxQueuedBytesOfNode() > 0 ? config.maxQueuedBytesOfNode() : directBytes / 4;

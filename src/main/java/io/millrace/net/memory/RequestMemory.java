@@ -18,7 +18,7 @@ public final class RequestMemory {
      * Starts empty.
      *
      * @param directBytes the limit for produce requests ({@code queued.max.request.bytes})
-     * @param heapBytes the limit for what other requests decode to
+     * @param heapBytes the limit for the decoded form of other requests
      */
     public RequestMemory(long directBytes, long heapBytes) {
         this.records = new MemoryLanes(directBytes);

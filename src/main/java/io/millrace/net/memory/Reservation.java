@@ -18,7 +18,7 @@ public final class Reservation {
     private long bytes;
     private MemoryPool.@Nullable Waiter waiter;
 
-    /** Tells the grant of a cancelled wait from that of the current one. */
+    /** Distinguishes the grant of a canceled wait from that of the current one. */
     private int waits;
 
     /**
@@ -33,7 +33,7 @@ public final class Reservation {
         this.onGrant = onGrant;
     }
 
-    /** Whether the bytes are held. If not, they are waited for; further calls keep the place in the queue. */
+    /** Returns whether the bytes are held. If not, queues for them; repeated calls keep the position in the queue. */
     public boolean reserve(MemoryLanes lanes, long wantedBytes) {
         if (!tryReserve(lanes, wantedBytes) && waiter == null) {
             await(lanes.queueFor(wantedBytes), wantedBytes);
@@ -41,7 +41,7 @@ public final class Reservation {
         return isHeld();
     }
 
-    /** The same in a single pool. */
+    /** Like {@link #reserve(MemoryLanes, long)}, for a single pool. */
     public boolean reserve(MemoryPool from, long wantedBytes) {
         if (pool == null && from.tryReserve(wantedBytes)) {
             pool = from;
@@ -86,7 +86,7 @@ public final class Reservation {
         return waiter != null;
     }
 
-    /** The bytes held; 0 while they are waited for. */
+    /** Returns the bytes held, or 0 while waiting. */
     public long heldBytes() {
         return isHeld() ? bytes : 0;
     }

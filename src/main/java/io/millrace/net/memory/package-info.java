@@ -1,4 +1,6 @@
-/** Node-wide limits on the memory that requests and responses hold, and the file that takes the frames of slow clients. */
+/**
+ * Broker-wide limits on the memory that requests and responses hold, and the spool file for the frames of slow clients.
+ */
 @NullMarked
 package io.millrace.net.memory;
 

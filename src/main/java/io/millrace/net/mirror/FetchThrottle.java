@@ -3,14 +3,15 @@ package io.millrace.net.mirror;
 import io.millrace.cluster.MirrorOptions;
 
 /**
- * The pause and the rate limit of a fetch stream. Bytes are counted when they arrive, because a response has at least one whole batch
- * whatever was requested; the next request waits until they are paid off. Confined to the stream's thread.
+ * The pause state and rate limit of a fetch stream. Bytes are counted on arrival, because a response contains at least
+ * one whole batch regardless of the requested size. The next request waits until they are paid off. Confined to the
+ * stream's thread.
  */
 final class FetchThrottle {
     private static final int MIN_REQUEST_BYTES = 16 << 10;
     private static final int REQUESTS_PER_SECOND = 4;
 
-    /** Unused time that can be made up for: it covers the interval at which the stream polls. */
+    /** The maximum credit for unused time. It covers the stream's polling interval. */
     private static final long CREDIT_MS = 250;
 
     private boolean paused;

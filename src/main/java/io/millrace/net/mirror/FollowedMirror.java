@@ -5,11 +5,11 @@ import io.millrace.replica.FetchPoint;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One partition in a stream from another cluster: where to fetch it, from which offset on, and how much of it is on its way into the log.
- * Confined to the stream's thread.
+ * The fetch state of one mirrored partition: its source leader, its next offset, and the bytes fetched but not yet
+ * appended. Confined to the stream's thread.
  */
 final class FollowedMirror {
-    /** More than this is not fetched ahead of what the partition's owner has written. */
+    /** The maximum bytes fetched ahead of what the partition's owner has appended. */
     private static final int UNAPPLIED_MAX_BYTES = 16 << 20;
 
     static final int NO_BROKER = -1;
@@ -19,7 +19,7 @@ final class FollowedMirror {
     private int broker = NO_BROKER;
     private int sourceEpoch = -1;
 
-    /** What to ask for next, ahead of what is written; null while the partition's owner has to say. */
+    /** The next position to fetch, which may be ahead of the log; null until the partition's owner supplies it. */
     private @Nullable FetchPoint next;
 
     private boolean asked;
@@ -27,7 +27,7 @@ final class FollowedMirror {
     private long restUntilMs;
     private long served;
 
-    /** What is fetched ahead of {@link #next}; empty while that is fetched alone. */
+    /** The ranges being fetched in parallel beyond {@link #next}; empty during sequential fetching. */
     private final Pieces pieces = new Pieces();
 
     private long plainUntilMs;
@@ -44,7 +44,7 @@ final class FollowedMirror {
         return partition.topicPartition().topic();
     }
 
-    // ---- where it is led
+    // ---- source leader
 
     int broker() {
         return broker;
@@ -62,13 +62,13 @@ final class FollowedMirror {
         sourceEpoch = epoch;
     }
 
-    /** Nobody knows who leads it now. */
+    /** Marks the source leader as unknown. */
     void lostLeader() {
         pieces.clear();
         broker = NO_BROKER;
     }
 
-    // ---- what comes next
+    // ---- fetch position
 
     @Nullable
     FetchPoint next() {
@@ -82,22 +82,22 @@ final class FollowedMirror {
         next = point;
     }
 
-    /** Whether its owner has to be asked for the end of its log now. */
+    /** Returns whether the log end offset must be requested from the partition's owner now. */
     boolean isLost(long nowMs) {
         return next == null && !asked && unappliedBytes == 0 && nowMs >= restUntilMs;
     }
 
-    /** The question about the end of its log is under way, or answered. */
+    /** Sets whether a request for the log end offset is in flight. */
     void asked(boolean underWay) {
         asked = underWay;
     }
 
-    /** Whether it can be fetched now. */
+    /** Returns whether the partition can be fetched now. */
     boolean isReady(long nowMs) {
         return next != null && broker != NO_BROKER && unappliedBytes < UNAPPLIED_MAX_BYTES && nowMs >= restUntilMs;
     }
 
-    /** Begins anew from the end of its log, after a while. */
+    /** Backs off until the given time, then restarts from the log end offset. */
     void restUntil(long untilMs) {
         next(null);
         restUntilMs = untilMs;
@@ -107,7 +107,7 @@ final class FollowedMirror {
         return pieces;
     }
 
-    /** Fetches one thing after the other for a while. */
+    /** Disables parallel fetching until the given time. */
     void plainUntil(long untilMs) {
         pieces.clear();
         plainUntilMs = untilMs;
@@ -125,7 +125,7 @@ final class FollowedMirror {
         unappliedBytes += moreBytes;
     }
 
-    /** When it was given records last, so that others come first then. */
+    /** Returns the round in which the partition last received records, so that others can be served first. */
     long served() {
         return served;
     }

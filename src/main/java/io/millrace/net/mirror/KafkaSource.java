@@ -24,7 +24,10 @@ import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.errors.SecurityDisabledException;
 
-/** A cluster that speaks Kafka's protocol. Thread-safe because its parts are; the thread that fetches begins with the first partition. */
+/**
+ * A source cluster that speaks the Kafka protocol. Thread-safe because its components are. The fetch thread starts with
+ * the first partition.
+ */
 final class KafkaSource implements MirrorSource {
     private final SourceAdmin admin;
     private final SourceGroups groups;

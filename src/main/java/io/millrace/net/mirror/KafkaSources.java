@@ -11,15 +11,15 @@ import java.util.function.Consumer;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.common.config.ConfigException;
 
-/** Opens ways to clusters that speak Kafka's protocol. Thread-safe because it has no state of its own. */
+/** Creates clients for source clusters that speak the Kafka protocol. Thread-safe because it has no mutable state. */
 public final class KafkaSources implements MirrorSources {
     private final Vertx vertx;
     private final Optional<Path> settings;
 
     /**
-     * Ways that are not open yet.
+     * Creates the factory without opening any connection.
      *
-     * @param settings directory with settings for links that only this node knows
+     * @param settings the directory of broker-local config files for links
      */
     public KafkaSources(Vertx vertx, Optional<Path> settings) {
         this.vertx = vertx;

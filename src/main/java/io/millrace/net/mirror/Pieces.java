@@ -6,30 +6,32 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is fetched of one partition side by side: pieces of its log, each by a question of its own, which leave here in order. Nobody knows
- * how many offsets are in so many bytes, so the next piece begins where the one before probably ends: what both have leaves once, and what
- * neither has is asked for as soon as that is known. Confined to the stream's thread.
+ * The offset ranges of one partition that are fetched in parallel, each with its own request, and delivered in order.
+ * The number of offsets in a response is not known in advance, so each range starts at the estimated end of the
+ * previous one. Overlaps are delivered once, and gaps are requested as soon as they are detected. Confined to the
+ * stream's thread.
  *
- * <p>Invariant: all pieces are of one term at the source, in which the records below its high watermark stay what they are.
+ * <p>Invariant: all ranges belong to one source leader epoch, within which the records below the high watermark do not
+ * change.
  */
 final class Pieces {
-    /** Pieces overlap by the rest of it: a hole costs one more question. */
+    /** Ranges overlap by the remaining fraction, because a gap costs an extra request. */
     private static final double CERTAIN = 0.97;
 
     private static final int LEAST_BYTES = 64 << 10;
-    /** Smaller answers tell more of the size of a batch than of that of a record. */
+    /** Smaller responses reflect the batch size more than the record size. */
     private static final int LEARNT_BYTES = 1 << 20;
 
-    /** In order of their beginning. */
+    /** Sorted by start offset. */
     private final List<Piece> pieces = new ArrayList<>();
 
     private double offsetsPerByte;
 
-    /** A part of the log that was asked for. Confined like its owner. */
+    /** A requested offset range. Confined to the same thread as its owner. */
     static final class Piece {
         private final int maxBytes;
         private long from;
-        /** Where it probably ends, until the answer says it. */
+        /** The end offset, which is an estimate until the response arrives. */
         private long end;
 
         private @Nullable WholeBatches found;
@@ -61,7 +63,7 @@ final class Pieces {
         pieces.clear();
     }
 
-    /** Bytes that wait for others to come before them. */
+    /** Returns the bytes buffered until earlier ranges arrive. */
     int heldBytes() {
         return pieces.stream()
                 .mapToInt(
@@ -69,21 +71,21 @@ final class Pieces {
                 .sum();
     }
 
-    /** An answer to a question for so many bytes had so many offsets. */
+    /** Updates the estimate with the number of offsets that a fetch of {@code maxBytes} returned. */
     void learn(long offsets, int maxBytes) {
         offsetsPerByte = (double) offsets / maxBytes;
     }
 
-    /** Offsets that fit into an answer, as far as known. */
+    /** Returns the estimated number of offsets that fit in a response. */
     long offsetsIn(int maxBytes) {
         return (long) (offsetsPerByte * maxBytes);
     }
 
     /**
-     * Adds the first piece that nobody has asked for.
+     * Adds the first range that has not been requested yet.
      *
-     * @param next where the records go on that have not left yet
-     * @param sourceEnd where they end
+     * @param next the first offset that has not been delivered
+     * @param sourceEnd the source's end offset
      */
     Optional<Piece> add(long next, long sourceEnd, int maxBytes) {
         long reached = next;
@@ -96,7 +98,7 @@ final class Pieces {
         }
         long end = reached + Math.max(1, (long) (offsetsIn(maxBytes) * CERTAIN));
         int bytes = maxBytes;
-        if (index < pieces.size() && pieces.get(index).from < end) { // A hole.
+        if (index < pieces.size() && pieces.get(index).from < end) { // A gap.
             end = pieces.get(index).from;
             bytes = (int) Math.min(maxBytes, LEAST_BYTES + (end - reached) / offsetsPerByte);
         }
@@ -105,7 +107,7 @@ final class Pieces {
         return Optional.of(piece);
     }
 
-    /** Takes what came for a piece that is here; false when that is nothing. */
+    /** Stores the batches fetched for a pending range. Returns false if there are none. */
     boolean found(Piece piece, WholeBatches batches) {
         if (!batches.records().hasRemaining()) {
             return false;
@@ -114,12 +116,12 @@ final class Pieces {
             learn(batches.nextOffset() - piece.from, piece.maxBytes);
         }
         piece.found = batches;
-        piece.from = Math.min(piece.from, batches.firstOffset()); // It was in the middle of a batch.
+        piece.from = Math.min(piece.from, batches.firstOffset()); // The range started in the middle of a batch.
         piece.end = batches.nextOffset();
         return true;
     }
 
-    /** Gives away the records that come next, if they are here. */
+    /** Removes and returns the next records, if they have arrived. */
     Optional<WholeBatches> take(long next) {
         while (!pieces.isEmpty()) {
             Piece first = pieces.get(0);

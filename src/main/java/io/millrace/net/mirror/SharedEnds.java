@@ -15,8 +15,8 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
 /**
- * Finds up to where logs here and at a source are the same, as a consumer does that wants to go on after an election: it names its last leader
- * epoch, and hears where that ended. Stateless; blocks.
+ * Finds where local logs diverge from those of a source cluster. Like a consumer after a leader election, it sends its
+ * last leader epoch and receives that epoch's end offset. Stateless; blocks.
  */
 final class SharedEnds {
     private static final Duration PATIENCE = Duration.ofSeconds(15);
@@ -24,10 +24,10 @@ final class SharedEnds {
     private SharedEnds() {}
 
     /**
-     * The first offset of each partition from which on the two differ, or one of them ends.
+     * Returns, for each partition, the first offset at which the two logs differ or one of them ends.
      *
-     * @param client settings of a Kafka client
-     * @param there where the source's logs end, and in which leader epoch they are
+     * @param client the Kafka client config
+     * @param there the source's log end offsets and leader epochs
      */
     static Map<TopicPartition, Long> find(
             Map<String, Object> client,
@@ -39,7 +39,7 @@ final class SharedEnds {
             ListOffsetsResultInfo source = there.get(partition);
             if (source != null) {
                 shared.put(partition, Math.min(tip.endOffset(), source.offset()));
-                // A source in no later epoch has not gone its own way, and would not know of ours.
+                // A source that is not in a later epoch has not diverged, and would not recognize our epoch.
                 if (tip.endOffset() > 0 && source.leaderEpoch().orElse(-1) > tip.leaderEpoch()) {
                     parted.put(partition, tip);
                 }
@@ -54,7 +54,7 @@ final class SharedEnds {
                     new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
                 Set<TopicPartition> partitions = parted.keySet();
                 consumer.assign(partitions);
-                // Finds the leaders: without their epochs nothing would be compared.
+                // Discovers the leaders. Without their epochs, the consumer would skip validation.
                 consumer.endOffsets(partitions, PATIENCE);
                 parted.forEach((partition, tip) -> consumer.seek(
                         partition, new OffsetAndMetadata(tip.endOffset(), Optional.of(tip.leaderEpoch()), "")));
@@ -64,7 +64,7 @@ final class SharedEnds {
         return shared;
     }
 
-    /** Each refusal settles one partition at least. */
+    /** Each truncation error resolves at least one partition. */
     private static long valid(
             KafkaConsumer<byte[], byte[]> consumer, TopicPartition partition, Map<TopicPartition, Long> ends) {
         while (true) {

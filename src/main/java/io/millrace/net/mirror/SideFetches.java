@@ -14,9 +14,9 @@ import org.apache.kafka.common.requests.FetchResponse;
 import org.apache.kafka.common.utils.Time;
 
 /**
- * Fetches a partition that has much to catch up with over several connections at once, where the source is far away: one connection has no
- * more under way than its sockets hold, and waits for each answer besides. Whatever goes wrong here ends it, and is found out and told by the
- * ordinary way. Confined to the stream's thread.
+ * Fetches a lagging partition from a distant source over several connections in parallel. A single connection is
+ * limited by its socket buffers and must also wait for each response. Any error ends parallel fetching, and the regular
+ * fetch path then detects and reports it. Confined to the stream's thread.
  */
 final class SideFetches {
     private static final long FAR_MS = 10;
@@ -30,9 +30,9 @@ final class SideFetches {
     private final Time time;
 
     /**
-     * Fetches nothing yet.
+     * Creates an idle fetcher.
      *
-     * @param leftBytes how much more may be asked for
+     * @param leftBytes supplies the remaining fetch budget
      */
     SideFetches(
             SourceQuestions questions,
@@ -47,7 +47,7 @@ final class SideFetches {
         this.time = time;
     }
 
-    /** Asks for as much of a partition as may be; false when it is to be fetched the ordinary way. */
+    /** Requests as much of a partition as the budget allows. Returns false if the regular fetch path must be used. */
     boolean fetch(NetworkClient network, List<SourceLane> lanes, FollowedMirror mirror, long nowMs) {
         FetchPoint next = mirror.next();
         Pieces pieces = mirror.pieces();
@@ -57,7 +57,7 @@ final class SideFetches {
         for (SourceLane lane : lanes) {
             int bytes = (int) Math.min(PIECE_BYTES, leftBytes.getAsLong());
             if (bytes < LEAST_BYTES) {
-                break; // Until something is written.
+                break; // Wait until some records have been appended.
             }
             if (!lane.isBusy() && network.ready(lane.node(), nowMs)) {
                 Optional<Pieces.Piece> piece =
@@ -100,7 +100,7 @@ final class SideFetches {
         lane.failed();
         FollowedMirror mirror = asked.mirror();
         if (!mirror.pieces().has(piece)) {
-            return; // It began anew meanwhile.
+            return; // The partition's fetch has restarted in the meantime.
         }
         FetchResponseData.PartitionData data = found.get(asked);
         if (!response.hasResponse()

@@ -57,8 +57,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Asks another cluster about its topics and groups, over Kafka's admin client, which begins with the first question. Thread-safe because that
- * client is, and there is one at most.
+ * Queries a source cluster's topics and groups through Kafka's admin client, which is created on first use. Thread-safe
+ * because the client is, and at most one exists.
  */
 final class SourceAdmin {
     private static final Logger log = LoggerFactory.getLogger(SourceAdmin.class);
@@ -70,7 +70,10 @@ final class SourceAdmin {
     private final SourceSettings settings;
     private final AtomicReference<@Nullable Admin> client = new AtomicReference<>();
     private volatile boolean closed;
-    /** Whether there was an answer to anything: then it is a Kafka, and its address and login are right. */
+    /**
+     * Whether the source has ever responded, which proves that it speaks Kafka and that the address and credentials are
+     * correct.
+     */
     private volatile boolean answered;
 
     SourceAdmin(Vertx vertx, SourceSettings settings) {
@@ -84,13 +87,13 @@ final class SourceAdmin {
     }
 
     /**
-     * Asks the cluster.
+     * Sends an admin request.
      *
-     * @param right what the user of the link needs for it there; empty where the cluster says that itself
+     * @param right the permission that the link's user needs on the source; empty if the source's error names it
      */
     private <T> Future<T> ask(Function<Admin, KafkaFuture<T>> question, String right) {
         Promise<T> answer = ((ContextInternal) vertx.getOrCreateContext()).promise();
-        // Making a client looks up names and reads files.
+        // Creating a client resolves host names and reads files.
         vertx.executeBlocking(
                         () -> question.apply(admin()).whenComplete((value, thrown) -> {
                             if (thrown == null) {
@@ -142,7 +145,7 @@ final class SourceAdmin {
         return first;
     }
 
-    /** The client would ask in vain for as long as an answer may take, where nobody listens at all. */
+    /** Fails fast if nothing is listening. The client would otherwise retry until the request times out. */
     private static void requireSomebody(Map<String, Object> settings) {
         AdminClientConfig config = new AdminClientConfig(settings);
         List<InetSocketAddress> addresses = ClientUtils.parseAndValidateAddresses(
@@ -169,7 +172,7 @@ final class SourceAdmin {
         if (known != null) {
             vertx.<Void>executeBlocking(
                             () -> {
-                                known.close(Duration.ZERO); // Waits for its thread.
+                                known.close(Duration.ZERO); // Blocks until the client's thread exits.
                                 return null;
                             },
                             false)
@@ -213,7 +216,7 @@ final class SourceAdmin {
         return id == null ? TopicId.ZERO : new TopicId(id.getMostSignificantBits(), id.getLeastSignificantBits());
     }
 
-    /** Configs need a permission of their own, and records are mirrored without them. */
+    /** Reading configs needs a separate permission, and records can be mirrored without them. */
     private static FoundTopic found(TopicDescription topic, String clusterId, @Nullable Future<Config> config) {
         Map<String, String> settings = new HashMap<>();
         Set<String> explicit = new HashSet<>();
@@ -252,7 +255,7 @@ final class SourceAdmin {
                         .collect(Collectors.toSet()));
     }
 
-    /** By the largest replica of each partition, since one that copies is smaller. */
+    /** Uses the largest replica of each partition, because one that is catching up is smaller. */
     Future<Map<String, Long>> sizes(List<String> topics) {
         Set<String> wanted = Set.copyOf(topics);
         return ask(admin -> admin.describeCluster().nodes())
@@ -342,12 +345,12 @@ final class SourceAdmin {
         return new TopicPartition(partition.topic(), partition.partition());
     }
 
-    // ---- who may do what, and how much
+    // ---- users, ACLs and quotas
 
     Future<List<String>> users() {
         return ask(admin -> admin.describeUserScramCredentials().users())
                 .map(users -> users.stream().sorted().toList())
-                .otherwise(List.of()); // Needs a right that the rest does not need, and Kafka 2.7.
+                .otherwise(List.of()); // Needs an additional permission, and Kafka 2.7.
     }
 
     Future<List<AccessRule>> rules() {

@@ -16,8 +16,8 @@ import org.apache.kafka.common.requests.FetchResponse;
 import org.apache.kafka.common.utils.Time;
 
 /**
- * Hands on what a source said of its partitions to those here, and says which go on, wait or look for another leader. Confined to the stream's
- * thread, to which what the partitions reply comes back.
+ * Applies a source's fetch responses to the local partitions, and decides whether each one continues, backs off or
+ * refreshes its leader. Confined to the stream's thread, which also receives the partitions' replies.
  */
 final class SourceAnswers {
     static final long TROUBLE_REST_MS = 5_000;
@@ -25,7 +25,7 @@ final class SourceAnswers {
     private final MirrorLink link;
     private final SourceLeaders leaders;
     private final Time time;
-    /** Does something on the stream's thread. */
+    /** Runs a task on the stream's thread. */
     private final Consumer<Runnable> stream;
 
     private long turn;
@@ -37,7 +37,7 @@ final class SourceAnswers {
         this.stream = stream;
     }
 
-    /** Takes what came for one partition; returns its size. */
+    /** Handles the response for one partition and returns its size. */
     int take(
             NetworkClient network,
             SourceLane lane,
@@ -45,7 +45,7 @@ final class SourceAnswers {
             FetchPoint point,
             FetchResponseData.PartitionData data) {
         if (!point.equals(mirror.next())) {
-            return 0; // It began anew meanwhile.
+            return 0; // The partition's fetch has restarted in the meantime.
         }
         Errors error = Errors.forCode(data.errorCode());
         switch (error) {
@@ -78,7 +78,7 @@ final class SourceAnswers {
         return 0;
     }
 
-    /** What a broker sent, as it is. */
+    /** Returns the raw records of a response. */
     static ByteBuffer records(FetchResponseData.PartitionData data) {
         return data.records() instanceof MemoryRecords records ? records.buffer() : ByteBuffer.allocate(0);
     }
@@ -106,10 +106,13 @@ final class SourceAnswers {
         return append(mirror, point, whole, data) ? sizeBytes : 0;
     }
 
-    /** Has the owner append what comes next; false when the partition has to be in a later term before. */
+    /**
+     * Passes the next batches to the partition's owner to append. Returns false if the partition must first advance to
+     * a later leader epoch.
+     */
     boolean append(FollowedMirror mirror, FetchPoint point, WholeBatches whole, FetchResponseData.PartitionData data) {
         if (whole.lastEpoch() > point.leaderEpoch()) {
-            mirror.ledBy(mirror.broker(), whole.lastEpoch()); // An election that nobody has told of yet.
+            mirror.ledBy(mirror.broker(), whole.lastEpoch()); // A leader election that has not been reported yet.
             return false;
         }
         int sizeBytes = whole.records().remaining();
@@ -127,8 +130,9 @@ final class SourceAnswers {
     }
 
     /**
-     * The logs part. What is here was committed there, so it is cut only where the source has become a cluster of its own since those
-     * records were written, and this one is to follow it; a source that has lost records is told of.
+     * Handles diverging logs. The local records were committed at the source, so they are truncated only if the source
+     * has become an independent cluster since they were written and this cluster is to follow it. A source that has
+     * lost records is reported instead.
      */
     private int diverge(FollowedMirror mirror, FetchPoint point, FetchResponseData.EpochEndOffset parting) {
         if (mirror.sourceEpoch() - point.lastFetchedEpoch() < MirrorDecisions.TERMS_APART / 2) {
@@ -141,7 +145,7 @@ final class SourceAnswers {
         return 0;
     }
 
-    /** The source has no such offset: it has deleted the records that would come next, or it has lost some. */
+    /** Handles an out-of-range offset: the source has either deleted the next records or lost some. */
     private void outOfRange(FollowedMirror mirror, FetchPoint point, long start, long end) {
         mirror.asked(false);
         if (start > point.fetchOffset()) {

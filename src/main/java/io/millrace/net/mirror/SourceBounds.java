@@ -14,11 +14,14 @@ import org.apache.kafka.common.requests.ListOffsetsRequest;
 import org.apache.kafka.common.requests.ListOffsetsResponse;
 import org.apache.kafka.common.utils.Time;
 
-/** Asks a broker where the log of a partition begins and ends, one after the other. Confined to the stream's thread. */
+/**
+ * Requests a partition's log start offset and then its end offset from a source broker. Confined to the stream's
+ * thread.
+ */
 final class SourceBounds {
     private static final int TIMEOUT_MS = 10_000;
 
-    /** Takes the answer. */
+    /** Receives the offsets. */
     interface Answer {
         void bounds(FollowedMirror mirror, FetchPoint point, long start, long end);
     }
@@ -54,7 +57,7 @@ final class SourceBounds {
                 start -> ask(ListOffsetsRequest.LATEST_TIMESTAMP, end -> answer.bounds(mirror, point, start, end)));
     }
 
-    /** On the connection that the partition is fetched over, as soon as that is free. */
+    /** Sends the request on the partition's fetch connection as soon as that is idle. */
     private void ask(long timestamp, LongConsumer found) {
         ListOffsetsRequestData.ListOffsetsPartition partition = new ListOffsetsRequestData.ListOffsetsPartition()
                 .setPartitionIndex(mirror.partition().topicPartition().partition())
@@ -90,7 +93,7 @@ final class SourceBounds {
         giveUp();
     }
 
-    /** The partition is fetched anew, and may come here again. */
+    /** Restarts the partition's fetch, which may lead to another lookup. */
     private void giveUp() {
         mirror.asked(false);
         mirror.restUntil(time.milliseconds() + 1_000);

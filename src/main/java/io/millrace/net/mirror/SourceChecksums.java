@@ -53,7 +53,11 @@ final class SourceChecksums {
         return first;
     }
 
-    /** @param enough a partition is not read further once it has this many records */
+    /**
+     * Reads the ranges and returns the checksums of their records.
+     *
+     * @param enough the number of records after which a partition is not read further
+     */
     private static Map<io.millrace.common.TopicPartition, List<RecordChecksum>> read(
             Map<String, Object> client,
             Map<io.millrace.common.TopicPartition, OffsetRange> wanted,

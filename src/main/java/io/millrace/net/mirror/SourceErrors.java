@@ -16,14 +16,17 @@ import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.apache.kafka.common.protocol.Errors;
 
-/** Sentences about what another cluster says no with. Stateless. */
+/** Builds error messages for the errors that a source cluster returns. Stateless. */
 final class SourceErrors {
-    /** In all complaints of Kafka's client about a login's text; they quote what they stumble over, which may be a part of the password. */
+    /**
+     * Appears in all of the Kafka client's JAAS parse errors. They quote the offending token, which may be part of the
+     * password.
+     */
     private static final String UNREADABLE_LOGIN = "JAAS config";
 
     private SourceErrors() {}
 
-    /** Why a partition gets no records. */
+    /** Explains why a partition receives no records. */
     static String sentence(Errors error, String address, String topic) {
         return switch (error) {
             case TOPIC_AUTHORIZATION_FAILED ->
@@ -55,10 +58,10 @@ final class SourceErrors {
     }
 
     /**
-     * What went wrong with a question.
+     * Describes a failed request.
      *
-     * @param right what the user of the link needs for it; empty where the source names it itself
-     * @param answered whether the source has answered anything before
+     * @param right the permission that the link's user needs; empty if the source's error names it
+     * @param answered whether the source has ever responded
      */
     static SourceTrouble trouble(String address, Throwable thrown, String right, boolean answered) {
         Throwable cause = cause(thrown);

@@ -198,10 +198,10 @@ final class SourceGroups {
     }
 
     /**
-     * Sends one request after the other, each for a part of the groups, and adds the results to {@code all}. A group that was deleted in the
-     * meantime has no result.
+     * Sends requests sequentially, each for a subset of the groups, and adds the results to {@code all}. A group that
+     * was deleted in the meantime has no result.
      *
-     * @param permission what the user of the link needs on a group
+     * @param permission the permission that the link's user needs on a group
      */
     private <T> Future<PerGroup<T>> collect(
             List<String> groups,

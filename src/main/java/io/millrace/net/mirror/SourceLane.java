@@ -3,8 +3,9 @@ package io.millrace.net.mirror;
 import org.apache.kafka.common.Node;
 
 /**
- * One connection to a broker of another cluster, with one request at a time: Kafka works on no more of a connection. Asks for more at once
- * the more comes, since what a distance lets through is what is under way. Confined to the stream's thread.
+ * One connection to a source broker, with one request in flight, because Kafka processes only one per connection at a
+ * time. The fetch size grows with the volume received, since throughput over a long distance depends on the bytes in
+ * flight. Confined to the stream's thread.
  */
 final class SourceLane {
     private static final int FIRST_BYTES = 1 << 20;
@@ -24,7 +25,7 @@ final class SourceLane {
         return broker;
     }
 
-    /** Its end, under a number that no other lane has. */
+    /** Returns the remote broker, under a node ID that is unique to this connection. */
     Node node() {
         return node;
     }
@@ -33,7 +34,7 @@ final class SourceLane {
         return askedBytes > 0;
     }
 
-    /** Bytes that may come with the answer that is waited for. */
+    /** Returns the maximum size of the pending response. */
     int askedBytes() {
         return askedBytes;
     }

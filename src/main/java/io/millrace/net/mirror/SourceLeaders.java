@@ -24,8 +24,8 @@ import org.apache.kafka.common.requests.MetadataResponse;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who leads which partition at another cluster, and where its brokers are. Asked for anew when somebody says that it may have changed, and
- * from time to time. Confined to the stream's thread.
+ * The partition leaders and broker addresses of a source cluster. Refreshed periodically and whenever they may have
+ * changed. Confined to the stream's thread.
  */
 final class SourceLeaders {
     private static final long INTERVAL_MS = 10_000;
@@ -46,10 +46,10 @@ final class SourceLeaders {
     private long roundTripMs = Long.MAX_VALUE;
 
     /**
-     * Knows nobody yet.
+     * Starts without any metadata.
      *
-     * @param onNews told when brokers were heard of
-     * @param onUnreachable told for a person why nobody answers
+     * @param onNews called when broker metadata arrives
+     * @param onUnreachable called with a user-facing reason when no broker responds
      */
     SourceLeaders(MirrorLink link, Runnable onNews, Consumer<String> onUnreachable) {
         this.link = link;
@@ -57,7 +57,7 @@ final class SourceLeaders {
         this.onUnreachable = onUnreachable;
     }
 
-    /** The brokers that the link names. */
+    /** Returns the link's bootstrap brokers. */
     List<Node> firstNodes(AdminClientConfig config) {
         first.clear();
         underWay = false;
@@ -70,7 +70,7 @@ final class SourceLeaders {
         return List.copyOf(first);
     }
 
-    /** Has it asked for soon. */
+    /** Requests a metadata refresh soon. */
     void look() {
         wanted = true;
     }
@@ -80,17 +80,17 @@ final class SourceLeaders {
         return brokers.get(broker);
     }
 
-    /** The quickest answer so far; 0 before the first. */
+    /** Returns the shortest round-trip time so far, or 0 before the first response. */
     long roundTripMs() {
         return roundTripMs == Long.MAX_VALUE ? 0 : roundTripMs;
     }
 
-    /** Whether topics have ids there, which Kafka gives since 2.8. */
+    /** Returns whether the source has topic IDs, which Kafka assigns since 2.8. */
     boolean hasIds() {
         return ids;
     }
 
-    /** Asks one of the brokers, when it is time to. */
+    /** Sends a metadata request to one of the brokers if a refresh is due. */
     void ask(NetworkClient network, Collection<FollowedMirror> mirrors, long nowMs) {
         long sinceMs = nowMs - askedMs;
         if (underWay || mirrors.isEmpty() || sinceMs < (wanted ? LEAST_INTERVAL_MS : INTERVAL_MS)) {
@@ -180,7 +180,7 @@ final class SourceLeaders {
                     } else if (partition.leaderEpoch() >= mirror.sourceEpoch()) {
                         mirror.ledBy(partition.leaderId(), partition.leaderEpoch());
                     } else {
-                        wanted = true; // Told by a broker that has not heard of the last election yet.
+                        wanted = true; // Stale metadata from a broker that has not seen the latest election.
                     }
                 });
     }

@@ -17,23 +17,23 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.requests.FetchRequest;
 import org.apache.kafka.common.requests.FetchResponse;
 
-/** Asks brokers of another cluster for records, as a consumer does. Confined to the stream's thread. */
+/** Sends consumer fetch requests to the brokers of a source cluster. Confined to the stream's thread. */
 final class SourceQuestions {
     static final int TIMEOUT_MS = 30_000;
 
     private static final int MAX_WAIT_MS = 500;
-    /** First version that says where logs part; in older ones the question cannot be asked. */
+    /** The first Fetch version that reports diverging epochs. Older versions cannot carry the last fetched epoch. */
     private static final short VERSION_WITH_LAST_EPOCH = 12;
 
     private final ApiVersions versions;
     private final SourceLeaders leaders;
 
-    /** What one partition is asked for. Immutable. */
+    /** The fetch position requested for one partition. Immutable. */
     record Asked(FollowedMirror mirror, FetchPoint point) {}
 
-    /** Takes what came of a question. */
+    /** Receives the result of a fetch. */
     interface Answer {
-        /** Without partitions when there is no response. */
+        /** Handles the result. {@code found} is empty if there is no response. */
         void take(ClientResponse response, Map<Asked, FetchResponseData.PartitionData> found);
     }
 
@@ -42,7 +42,7 @@ final class SourceQuestions {
         this.leaders = leaders;
     }
 
-    /** Asks over a connection that is ready and not busy. */
+    /** Sends a fetch on a connection that is ready and idle. */
     void ask(NetworkClient network, SourceLane lane, List<Asked> wanted, int maxBytes, long nowMs, Answer answer) {
         NodeApiVersions known = versions.get(lane.node().idString());
         boolean saysWhereLogsPart =

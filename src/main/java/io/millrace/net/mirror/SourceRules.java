@@ -14,11 +14,11 @@ import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.apache.kafka.common.resource.PatternType;
 
-/** Access rules and quotas of another cluster as they are here. Stateless. */
+/** Converts a source cluster's ACLs and quotas to the local model. Stateless. */
 final class SourceRules {
     private SourceRules() {}
 
-    /** A rule; empty for one of a kind, or about an operation, that only newer versions of Kafka know. */
+    /** Converts an ACL. Returns empty if its resource type or operation exists only in newer Kafka versions. */
     static Optional<AccessRule> of(AclBinding binding) {
         Optional<ResourceKind> kind =
                 ResourceKind.of(binding.pattern().resourceType().code());

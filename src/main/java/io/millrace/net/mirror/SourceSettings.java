@@ -16,43 +16,43 @@ import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.config.SaslConfigs;
 
 /**
- * Settings of Kafka's clients for one link: those that it says itself, which all nodes know and whoever reads the metadata, and above them
- * those of a file of this node, which are nobody else's. Immutable.
+ * The Kafka client config of one link. The link's own configs are visible to all brokers and to any reader of the
+ * metadata. They are overridden by a file that is private to this broker. Immutable.
  *
- * @param directory where a file for each link may be
+ * @param directory the directory that may contain a file for each link
  */
 record SourceSettings(MirrorLink link, Optional<Path> directory) {
     private static final int TIMEOUT_MS = 15_000;
 
-    /** Where Kafka's client looks up whether it may ask an address for a token. */
+    /** The system property that lists the token endpoints that Kafka's client may contact. */
     private static final String ALLOWED_URLS = "org.apache.kafka.sasl.oauthbearer.allowed.urls";
 
-    /** With the file as it is now; blocks. */
+    /** Returns the config merged with the file's current content. Blocks. */
     Map<String, Object> read() {
         Map<String, Object> settings = ofLink();
         directory.ifPresent(where -> settings.putAll(file(where.resolve(link.name() + ".properties"))));
         return safe(settings);
     }
 
-    /** Without the file, which may complete them. */
+    /** Returns the config without the file, so it may be incomplete. */
     Map<String, Object> ofLink() {
         Map<String, Object> settings = new HashMap<>();
         settings.put(CommonClientConfigs.REQUEST_TIMEOUT_MS_CONFIG, TIMEOUT_MS);
         settings.put(CommonClientConfigs.DEFAULT_API_TIMEOUT_MS_CONFIG, TIMEOUT_MS);
         settings.put(CommonClientConfigs.CLIENT_ID_CONFIG, "millrace-mirror-" + link.name());
-        // A buffer of the size that Kafka's clients choose holds back what comes from far away.
+        // The Kafka client's default buffer size limits throughput over long distances.
         settings.put(CommonClientConfigs.RECEIVE_BUFFER_CONFIG, -1);
         settings.putAll(link.source());
         return safe(settings);
     }
 
     private static Map<String, Object> safe(Map<String, Object> settings) {
-        // They would read files of this node for whoever makes a link.
+        // Config providers would let the creator of a link read this broker's files.
         settings.keySet().removeIf(name -> name.startsWith("config.providers"));
         settings.put(AdminClientConfig.ENABLE_METRICS_PUSH_CONFIG, false);
         settings.put(AdminClientConfig.METRIC_REPORTER_CLASSES_CONFIG, "");
-        // Whoever may make a link says where this node connects to, so nobody else has to allow it; files are another
-        // matter.
+        // The creator of a link already decides where this broker connects, so HTTP URLs need no further approval. File
+        // URLs do.
         if (settings.get(SaslConfigs.SASL_OAUTHBEARER_TOKEN_ENDPOINT_URL) instanceof String url
                 && url.startsWith("http")) {
             System.getProperties()

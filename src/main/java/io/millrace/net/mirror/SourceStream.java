@@ -37,23 +37,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Fetches partitions from the brokers of another cluster, on a thread of its own. What others want of it comes in as events; the rest is
- * confined to that thread.
+ * Fetches partitions from the brokers of a source cluster, on a dedicated thread. Other threads submit events; all
+ * other state is confined to that thread.
  *
- * <p>Bounds: one request on each connection, {@link #budgetBytes} of records asked for or not written yet.
+ * <p>Bounds: one request per connection, and {@link #budgetBytes} of records that are requested or not yet appended.
  */
 final class SourceStream implements Runnable {
     private static final Logger log = LoggerFactory.getLogger(SourceStream.class);
 
-    /** Connections to a broker over which partitions are fetched together. */
+    /** The connections per broker for regular, multi-partition fetches. */
     private static final int LANES = 2;
-    /** And those over which one is fetched that has much to catch up with; opened when it is. */
+    /** The additional connections per broker for fetching a lagging partition in parallel. Opened on demand. */
     private static final int SIDE_LANES = 6;
 
     private static final long POLL_MS = 100;
     private static final long SHORT_REST_MS = 100;
     private static final int LEAST_BYTES = 64 << 10;
-    /** Of the heap: what waits to be written stands there. */
+    /** The budget is this fraction of the heap, where records wait until they are appended. */
     private static final int PART_OF_HEAP = 8;
 
     private static final int LEAST_BUDGET_BYTES = 16 << 20;
@@ -91,7 +91,7 @@ final class SourceStream implements Runnable {
         this.aside = new SideFetches(questions, answers, leaders, this::leftBytes, time);
     }
 
-    /** Has something done on the stream's thread; any thread. */
+    /** Runs a task on the stream's thread. Can be called from any thread. */
     void tell(Runnable event) {
         events.add(event);
         NetworkClient known = client;
@@ -116,7 +116,7 @@ final class SourceStream implements Runnable {
         });
     }
 
-    /** Takes effect before the next request; any thread. */
+    /** Sets the throttle, which takes effect before the next request. Can be called from any thread. */
     void limit(boolean paused, long maxBytesPerSecond) {
         wantedLimit = new Limit(paused, maxBytesPerSecond);
     }
@@ -148,7 +148,7 @@ final class SourceStream implements Runnable {
         }
     }
 
-    /** Without a connection there is nobody to wait for; events go on. */
+    /** Without a network client there is nothing to poll, but events are still processed. */
     private void pause() {
         followed.values().forEach(mirror -> {
             mirror.asked(false);
@@ -218,7 +218,7 @@ final class SourceStream implements Runnable {
                 }));
     }
 
-    /** Records of a term come when the partition here is in that term, or in a later one. */
+    /** Records of a leader epoch are fetched only once the local partition has reached that epoch. */
     private boolean isInTerm(FollowedMirror mirror, long nowMs) {
         FetchPoint next = mirror.next();
         if (next == null || next.leaderEpoch() >= mirror.sourceEpoch()) {
@@ -286,7 +286,7 @@ final class SourceStream implements Runnable {
         return made;
     }
 
-    /** How much more may be asked for. */
+    /** Returns the remaining fetch budget. */
     private long leftBytes() {
         long here = followed.values().stream()
                 .mapToLong(mirror -> mirror.unappliedBytes() + mirror.pieces().heldBytes())
@@ -302,7 +302,7 @@ final class SourceStream implements Runnable {
     private void send(NetworkClient network, SourceLane lane, List<FollowedMirror> mirrors, long nowMs) {
         int maxBytes = (int) Math.min(lane.wantedBytes(), leftBytes());
         if (maxBytes < LEAST_BYTES) {
-            return; // Until something is written.
+            return; // Wait until some records have been appended.
         }
         List<Asked> wanted = new ArrayList<>(mirrors.size());
         for (FollowedMirror mirror : mirrors) {
@@ -351,7 +351,7 @@ final class SourceStream implements Runnable {
         }
     }
 
-    // ---- the source as a whole
+    // ---- source cluster state
 
     private void onLeaders() {
         lanes.entrySet().removeIf(entry -> {

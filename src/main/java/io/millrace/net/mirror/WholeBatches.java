@@ -4,11 +4,11 @@ import io.millrace.record.RecordBatch;
 import java.nio.ByteBuffer;
 
 /**
- * The whole batches at the beginning of what a broker sent, and where they end. The last one may be cut. Immutable.
+ * The complete batches at the start of a fetch response, whose last batch may be truncated. Immutable.
  *
- * @param records from the first batch to the end of the last whole one
- * @param nextOffset behind the last whole batch
- * @param lastEpoch leader epoch of that batch
+ * @param records the bytes from the first batch to the end of the last complete one
+ * @param nextOffset the offset after the last complete batch
+ * @param lastEpoch the leader epoch of that batch
  */
 record WholeBatches(ByteBuffer records, long nextOffset, int lastEpoch) {
     static WholeBatches in(ByteBuffer sent, long fetchOffset, int lastEpoch) {
@@ -28,12 +28,12 @@ record WholeBatches(ByteBuffer records, long nextOffset, int lastEpoch) {
         return new WholeBatches(sent.duplicate().limit(end).slice(), nextOffset, epoch);
     }
 
-    /** Where the first batch begins; there has to be one. */
+    /** Returns the base offset of the first batch, which must exist. */
     long firstOffset() {
         return new RecordBatch().wrap(records, records.position()).baseOffset();
     }
 
-    /** Without the batches that end at an offset or before it. */
+    /** Drops the batches that end at or before an offset. */
     WholeBatches from(long offset) {
         RecordBatch batch = new RecordBatch();
         int start = records.position();

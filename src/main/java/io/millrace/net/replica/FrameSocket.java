@@ -20,11 +20,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A socket between two nodes that carries frames both ways. A handler in the socket's Netty pipeline that lets nothing through to
- * Vert.x but the end of the connection. Owned by its event loop.
+ * An inter-broker socket that carries frames in both directions. This is a handler in the socket's Netty pipeline, and
+ * it forwards only the close event to Vert.x. Confined to its event loop.
  */
 @SuppressWarnings(
-        "FutureReturnValueIgnored") // A write or close that fails ends in channelInactive, like every other end.
+        "FutureReturnValueIgnored") // A failed write or close ends in channelInactive, like any other disconnect.
 final class FrameSocket extends ChannelInboundHandlerAdapter {
     private static final Logger log = LoggerFactory.getLogger(FrameSocket.class);
     private static final String VERTX_HANDLER = "handler";
@@ -35,15 +35,15 @@ final class FrameSocket extends ChannelInboundHandlerAdapter {
     private final Listener listener;
     private @Nullable ChannelHandlerContext channel;
 
-    /** Nothing is sent or taken any more; the end itself comes with {@link #channelInactive}. */
+    /** Once set, nothing is sent or received. The close itself is reported by {@link #channelInactive}. */
     private boolean closing;
 
-    /** Who owns the socket. */
+    /** The owner of the socket. */
     interface Listener {
-        /** A frame came; the listener releases it. */
+        /** Called for each received frame. The listener must release it. */
         void frame(FrameSocket from, ByteBuf frame);
 
-        /** Nothing comes any more. Called once. */
+        /** Called once, when the socket has closed. */
         void closed(FrameSocket socket);
     }
 
@@ -54,7 +54,7 @@ final class FrameSocket extends ChannelInboundHandlerAdapter {
         this.listener = listener;
     }
 
-    /** Takes a socket over that has just been opened, on its event loop. */
+    /** Takes over a newly opened socket. Must be called on its event loop. */
     static FrameSocket takeOver(NetSocket opened, ContextInternal context, FrameAssembler frames, Listener listener) {
         var channel = ((NetSocketInternal) opened).channelHandlerContext().channel();
         boolean plain = MemberSockets.isPlain(channel.pipeline());
@@ -72,12 +72,12 @@ final class FrameSocket extends ChannelInboundHandlerAdapter {
         return Objects.requireNonNull(channel, "the socket has no handler yet");
     }
 
-    /** Address of the other end, for logs. */
+    /** Returns the remote address, for logging. */
     String remote() {
         return String.valueOf(channel().channel().remoteAddress());
     }
 
-    /** Sends a frame; its parts are released also when the socket is closed already. */
+    /** Sends a frame. Its parts are released even if the socket is already closed. */
     void send(EncodedResponse frame) {
         if (closing) {
             frame.release();

@@ -10,7 +10,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Puts length and correlation id in front of messages. Stateless. */
+/** Prefixes messages with their length and correlation ID. Stateless. */
 final class Frames {
     static final int CORRELATION_BYTES = 8;
 
@@ -23,7 +23,7 @@ final class Frames {
         return new EncodedResponse(List.of(new Part.Bytes(frame)), Integer.BYTES + length);
     }
 
-    /** The frame takes the message's parts over. */
+    /** Builds a frame, which takes ownership of the message's parts. */
     static EncodedResponse of(ByteBufAllocator allocator, long correlationId, OutgoingMessage message) {
         int length = Math.toIntExact(CORRELATION_BYTES + message.sizeBytes());
         List<Part> parts = new ArrayList<>(message.parts().size() + 1);

@@ -26,10 +26,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Where the followers of a node connect: tells them its address and token over the event bus, lets in who has the token, and answers
- * their requests.
+ * The server to which a broker's followers connect. It provides its address and token over the event bus, accepts
+ * connections that present the token, and serves their requests.
  *
- * <p>Confined to the context that opens it. What it may hold is bounded by its callers: a follower has a few requests under way.
+ * <p>Confined to the context that opens it. Its memory is bounded by its clients: each follower has only a few requests
+ * in flight.
  */
 final class ReplicaDoor implements FrameSocket.Listener {
     static final String HOST = "host";
@@ -39,7 +40,7 @@ final class ReplicaDoor implements FrameSocket.Listener {
 
     private static final Logger log = LoggerFactory.getLogger(ReplicaDoor.class);
 
-    /** A follower that is alive asks, or closes its connection, much sooner. */
+    /** A live follower sends a request or closes its connection much sooner. */
     private static final int IDLE_SECONDS = 30;
 
     private static final int MAX_REQUEST_BYTES = 1 << 20;
@@ -70,7 +71,7 @@ final class ReplicaDoor implements FrameSocket.Listener {
         this.addressRequests = vertx.eventBus().consumer(busAddress(nodeId));
     }
 
-    /** Event bus address under which a node says where its followers connect. */
+    /** Returns the event bus address at which a broker provides its replication endpoint. */
     static String busAddress(int nodeId) {
         return BusAddress.of("replica", nodeId);
     }
@@ -152,7 +153,7 @@ final class ReplicaDoor implements FrameSocket.Listener {
                 .mapEmpty();
     }
 
-    /** Of a cluster that this node is not in any more it cannot take its address back, and nobody there asks for it. */
+    /** A broker that has already left the cluster cannot unregister its address, and no member will request it. */
     private Future<Void> alreadyOut(Throwable failure) {
         log.info(
                 "Stopped serving replica fetch requests without unregistering the event bus address: {}",

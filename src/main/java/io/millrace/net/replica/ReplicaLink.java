@@ -16,31 +16,31 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The requests of this node to one other: sent over one socket, answered in any order.
+ * This broker's connection to one other broker. Requests share one socket, and responses may arrive in any order.
  *
  * <pre>
- *   CONNECTING ──socket──► CONNECTED ──closed, or a request was not answered in time──► ENDED
- *       └───────────────────────failed─────────────────────────────────────────────────────▲
+ *   CONNECTING ──socket──► CONNECTED ──closed, or a request timed out──► ENDED
+ *       └───────────────────────failed─────────────────────────────────────▲
  * </pre>
  *
- * <p>Confined to the context of its caller. Bounded by the requests of one fetch stream. A link that has ended fails all that it was
- * asked, and the next request makes a new one.
+ * <p>Confined to its caller's context. Bounded by the requests of one fetch stream. A link that has ended fails all its
+ * requests, and the next request creates a new link.
  */
 final class ReplicaLink implements FrameSocket.Listener {
-    /** After this long without a request the socket is closed. */
+    /** The socket is closed after this long without a request. */
     private static final long IDLE_MAX_NANOS = 10_000_000_000L;
 
     private final Clock clock;
     private final ByteBufAllocator allocator;
 
-    /** Requests without a reply, oldest first, by correlation id. */
+    /** The in-flight requests by correlation ID, oldest first. */
     private final Map<Long, Asked> pending = new LinkedHashMap<>();
 
     private final Promise<FrameSocket> connected = Promise.promise();
     private long nextCorrelationId;
     private long lastUseNanos;
 
-    /** Why the link has ended; null while it has not. */
+    /** The reason why the link ended; null until then. */
     private @Nullable Exception ended;
 
     private record Asked(Promise<ReceivedMessage> promise, long deadlineNanos) {}
@@ -55,7 +55,7 @@ final class ReplicaLink implements FrameSocket.Listener {
         return ended != null;
     }
 
-    /** The socket is open. */
+    /** Called when the socket has connected. */
     void connected(FrameSocket socket, ByteBuffer token) {
         if (ended != null) {
             socket.close();
@@ -99,7 +99,7 @@ final class ReplicaLink implements FrameSocket.Listener {
         end(new IOException("the connection was closed"));
     }
 
-    /** Ends the link when its oldest request was not answered in time, or when nobody has used it for a while. */
+    /** Ends the link if its oldest request has timed out or the link has been idle for too long. */
     void onTime() {
         long nowNanos = clock.nowNanos();
         boolean late = pending.values().stream().limit(1).anyMatch(oldest -> nowNanos - oldest.deadlineNanos() >= 0);
@@ -110,7 +110,7 @@ final class ReplicaLink implements FrameSocket.Listener {
         }
     }
 
-    /** Closes the socket and fails what has not been answered. */
+    /** Closes the socket and fails all pending requests. */
     void end(Exception why) {
         if (ended != null) {
             return;

@@ -6,20 +6,20 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Where a node serves its followers and what connections may hold. Immutable.
+ * The endpoint on which a broker serves its followers, and the limits of its connections. Immutable.
  *
- * @param host address of this node that the others reach
- * @param port 0 for any that is free
- * @param token proves that a connection comes from one who was told where to connect
- * @param maxReplyBytes largest message of a leader: a batch that a client could send, and what goes around it
- * @param sendBufferBytes of the sockets to followers; below 1: the system's choice
- * @param sockets the TLS of those between nodes; empty: they have none
+ * @param host this broker's address, reachable by the other brokers
+ * @param port 0 for any free port
+ * @param token proves that a connecting peer obtained the endpoint from this broker
+ * @param maxReplyBytes the maximum size of a leader's response: the largest batch that a client can send, plus overhead
+ * @param sendBufferBytes the send buffer size of sockets to followers; less than 1 for the OS default
+ * @param sockets the inter-broker TLS; empty for plaintext
  */
 public record ReplicaSocketOptions(
         String host, int port, UUID token, int maxReplyBytes, int sendBufferBytes, Optional<MemberSockets> sockets) {
     private static final int AROUND_BATCH_BYTES = 1 << 20;
 
-    /** What a node's config says. */
+    /** Reads the options from the broker config. */
     public static ReplicaSocketOptions of(
             BrokerConfig config, String host, UUID token, Optional<MemberSockets> sockets) {
         int maxReplyBytes =

@@ -26,11 +26,11 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fetches over one TCP connection from each follower to each leader. Records leave the leader from their files and arrive in the
- * direct buffers from which followers write them.
+ * Replicates over one TCP connection from each follower to each leader. The leader sends records directly from its
+ * files, and followers append them from the direct buffers in which they arrive.
  *
- * <p>Requests are confined to one context, serving to another. A leader's address is asked for over the event bus each time, since a
- * node that was started again has another one.
+ * <p>Requests are confined to one context, and serving to another. A leader's address is looked up over the event bus
+ * for each connection, because it changes when the broker restarts.
  */
 public final class SocketReplicaTransport implements ReplicaTransport {
     private static final int CONNECT_TIMEOUT_MS = 2_000;
@@ -43,13 +43,13 @@ public final class SocketReplicaTransport implements ReplicaTransport {
     private final ReplicaSocketOptions options;
     private final Map<Integer, ReplicaLink> links = new HashMap<>();
 
-    /** Looks after the links, as long as there are any. */
+    /** The timer that checks the links for timeouts. It runs only while there are links. */
     private @Nullable Long timerId;
 
     private @Nullable NetClient client;
     private Optional<ReplicaDoor> door = Optional.empty();
 
-    /** Makes the transport of one node, which opens nothing before it is used. */
+    /** Creates a broker's transport. No socket is opened until first use. */
     public SocketReplicaTransport(Vertx vertx, Clock clock, int nodeId, ReplicaSocketOptions options) {
         this(vertx, clock, PooledByteBufAllocator.DEFAULT, nodeId, options);
     }

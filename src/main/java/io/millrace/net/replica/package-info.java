@@ -1,9 +1,9 @@
 /**
- * The bytes of replication on sockets of their own, beside the event bus, over which nodes only tell each other where to connect.
+ * Carries replication traffic on dedicated sockets. Brokers use the event bus only to tell each other where to connect.
  *
  * <pre>
- *   frame:            length 4, correlation id 8, body
- *   first of a socket: length 4, token 16               told over the event bus with host and port; a wrong one ends the connection
+ *   frame:       length 4, correlation ID 8, body
+ *   first frame: length 4, token 16     sent over the event bus with host and port; a wrong token closes the connection
  * </pre>
  *
  * <p>May depend on net, protocol, replication, record and common; only the root depends on it.
