@@ -105,9 +105,8 @@ final class ResponseAdmission {
 
     private boolean mayBeginQuery(Exchange exchange) {
         if (current == null && asksForAllTopics(exchange) && memory.allTopicsBytes() > MemoryLanes.SMALL_BYTES) {
-            neededBytes = memory
-                    .allTopicsBytes(); // For the most common large query, the need to wait is known without building
-                                       // the response.
+            // For the most common large query, the need to wait is known without building the response.
+            neededBytes = memory.allTopicsBytes();
         }
         current = exchange;
         return (neededBytes == 0 || reservation.reserve(memory.encoded(), neededBytes))
