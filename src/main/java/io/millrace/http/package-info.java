@@ -1,6 +1,7 @@
 /**
- * What the HTTP resources are written in: requests, replies, problems, routes, strict reading of JSON. A resource is a function
- * from a request to a reply and knows no socket, so it can run for a client of another node too. May depend on common and security.access only.
+ * The building blocks of HTTP resources: requests, responses, errors, routes and strict JSON parsing. A resource is a
+ * function from request to response with no access to the socket, so it can also serve a request forwarded by another
+ * broker. May depend on common and security.access only.
  */
 @NullMarked
 package io.millrace.http;

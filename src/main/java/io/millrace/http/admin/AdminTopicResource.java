@@ -49,9 +49,9 @@ import java.util.function.Supplier;
  * state.
  */
 public final class AdminTopicResource {
-    /** Nobody looks for the partitions of the broker's own topics first, and there are a hundred of them. */
     private static final long ANY_BROKER = -1;
 
+    /** Sorts internal topics last, because their hundred or so partitions are rarely of interest. */
     private static final Comparator<TopicRegistration> ORDINARY_FIRST = Comparator.comparing(
                     (TopicRegistration topic) -> InternalTopics.contains(topic.name()))
             .thenComparing(TopicRegistration::name);

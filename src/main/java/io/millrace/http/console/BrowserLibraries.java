@@ -4,14 +4,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
 /**
- * The browser libraries that come as jars (see pom.xml): where they lie, and the names that modules of the console import them by.
- * Stateless.
+ * The browser libraries that are packaged as jars (see pom.xml): their resource paths and the names by which console
+ * modules import them. Stateless.
  */
 final class BrowserLibraries {
     private static final String PREACT = "META-INF/resources/webjars/preact/10.28.0/";
     private static final String UPLOT = "META-INF/resources/webjars/uplot/1.6.30/";
 
-    /** Resources by the name in the console. */
+    /** Resource paths by their name in the console. */
     static final Map<String, String> RESOURCES = Map.of(
             "vendor/preact.js", PREACT + "dist/preact.module.js",
             "vendor/preact-hooks.js", PREACT + "hooks/dist/hooks.module.js",
@@ -25,8 +25,8 @@ final class BrowserLibraries {
     private BrowserLibraries() {}
 
     /**
-     * A library as browsers can load it. Preact's hooks import {@code preact} by its bare name, which would need an import map, which
-     * would need an inline script, which our content policy forbids.
+     * Adapts a library so that browsers can load it. Preact's hooks import {@code preact} by its bare name. That would
+     * require an import map, which is an inline script and is forbidden by the content security policy.
      */
     static byte[] served(String name, byte[] content) {
         if (!name.equals("vendor/preact-hooks.js")) {

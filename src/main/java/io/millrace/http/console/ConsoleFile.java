@@ -7,10 +7,10 @@ import java.util.Map;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * A file of the console as it is sent. Immutable.
+ * A console file, ready to be served. Immutable.
  *
- * @param gzipped the same content, smaller; the content itself where that does not pay
- * @param entityTag quoted, as headers write it
+ * @param gzipped the compressed content, or the original if compression does not help
+ * @param entityTag the quoted ETag header value
  */
 record ConsoleFile(String mediaType, Buffer content, Buffer gzipped, String entityTag) {
     private static final int WORTH_COMPRESSING_BYTES = 1_000;

@@ -11,7 +11,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * All files of the console, in memory. Their names are looked up in a map and never on a disk, so no path leads out of it. Immutable.
+ * All console files, held in memory. Names are looked up in a map and never on disk, which rules out path traversal.
+ * Immutable.
  */
 final class ConsoleFiles {
     private static final String PAGE = "index.html";
@@ -26,12 +27,15 @@ final class ConsoleFiles {
         this.files = Map.copyOf(files);
     }
 
-    /** Changes with the content of any file; part of the address of each, so that browsers may keep them for good. */
+    /**
+     * Returns a version that changes with the content of any file. It is part of every file's URL, so that browsers can
+     * cache files indefinitely.
+     */
     String version() {
         return version;
     }
 
-    /** The one page, which shows itself according to its address. */
+    /** Returns the single page, which renders according to its URL. */
     ConsoleFile page() {
         return page;
     }
@@ -40,7 +44,7 @@ final class ConsoleFiles {
         return Optional.ofNullable(files.get(name));
     }
 
-    /** Reads and compresses all of them; blocks. */
+    /** Reads and compresses all files. Blocks. */
     static ConsoleFiles load() throws IOException {
         SortedMap<String, byte[]> contents = new TreeMap<>(ConsoleResources.read());
         for (Map.Entry<String, String> library : BrowserLibraries.RESOURCES.entrySet()) {
@@ -56,7 +60,9 @@ final class ConsoleFiles {
         return new ConsoleFiles(version, page(template, version, files), files);
     }
 
-    /** Names all modules at the head of the page: a browser that finds them one import after the other waits for each. */
+    /**
+     * Lists all modules in the page head, because a browser would otherwise discover and load the imports sequentially.
+     */
     private static ConsoleFile page(byte[] template, String version, Map<String, ConsoleFile> files) {
         String assets = ConsoleRoutes.ASSETS + version;
         String preload = files.keySet().stream()

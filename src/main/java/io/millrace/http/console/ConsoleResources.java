@@ -16,20 +16,20 @@ import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.stream.Stream;
 
-/** The console's own files, wherever the program was started from: its jar, or a directory of classes. Stateless. */
+/** Reads the console's own files from the classpath: the jar or a class directory. Stateless. */
 final class ConsoleResources {
     private static final String FOLDER = "console/";
 
     private ConsoleResources() {}
 
-    /** Contents by name below the folder, such as {@code pages/topics.js}; blocks. */
+    /** Returns the file contents by relative path, such as {@code pages/topics.js}. Blocks. */
     static Map<String, byte[]> read() throws IOException {
         URL page = ConsoleResources.class.getClassLoader().getResource(FOLDER + "index.html");
         if (page == null) {
             throw new FileNotFoundException(FOLDER + " was not found on the classpath");
         }
         if (page.openConnection() instanceof JarURLConnection connection) {
-            // Not the cached one: closing that would close it under the class loader.
+            // Avoid the cached jar file, because closing it would break the class loader.
             connection.setUseCaches(false);
             try (JarFile jar = connection.getJarFile()) {
                 return fromJar(jar);

@@ -19,14 +19,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Serves the console: the page at {@code /} and at every address below {@code /console}, its files below {@code /console/assets}.
- * Thread-safe because the files are immutable behind an atomic reference.
+ * Serves the console: the page at {@code /} and at every path under {@code /console}, and its files under {@code
+ * /console/assets}. Thread-safe because the files are immutable and held in an atomic reference.
  *
- * <p>The files are read when the first page is asked for, not while the node starts; after a failure the next request tries
- * again.
+ * <p>The files are loaded on the first page request rather than at startup. After a failure, the next request retries.
  */
 public final class ConsoleRoutes {
-    /** What the addresses of all files begin with; their version follows. */
+    /** The path prefix of all files, followed by their version. */
     static final String ASSETS = "/console/assets/";
 
     private static final Logger log = LoggerFactory.getLogger(ConsoleRoutes.class);
@@ -58,7 +57,7 @@ public final class ConsoleRoutes {
                 .page(HttpMethod.HEAD, "/console/*", this::page);
     }
 
-    /** Programs that want no page are told about the node here, as by the REST proxies. */
+    /** Clients that do not request a page get information about the broker, as from the REST proxies. */
     private void start(RoutingContext context) {
         String accept = context.request().getHeader("Accept");
         if (accept == null || PAGES.stream().anyMatch(type -> MediaTypes.isNamed(accept, type))) {
@@ -70,7 +69,7 @@ public final class ConsoleRoutes {
 
     private void page(RoutingContext context) {
         if (context.request().path().startsWith(ASSETS)) {
-            context.next(); // A file that there is not.
+            context.next(); // No such file.
             return;
         }
         files().onSuccess(found -> send(context, found.page(), ASK_EACH_TIME)).onFailure(failure -> apologize(context));
@@ -82,8 +81,8 @@ public final class ConsoleRoutes {
                     String[] versionAndName = path.split("/", 2);
                     Optional<ConsoleFile> file =
                             versionAndName.length == 2 ? found.file(versionAndName[1]) : Optional.empty();
-                    // A page that is older than this node may still ask for its files: it gets ours, but must not keep
-                    // them.
+                    // A page from an older version may still request its files. It gets the current ones but must not
+                    // cache them.
                     boolean current = versionAndName[0].equals(found.version());
                     file.ifPresentOrElse(
                             known -> send(context, known, current ? FOR_GOOD : ASK_EACH_TIME), context::next);

@@ -4,7 +4,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
-/** A short name for content: another content has another one. Stateless. */
+/** A short hash that identifies content. Stateless. */
 final class Fingerprint {
     private static final int BYTES = 8;
 

@@ -1,6 +1,7 @@
 /**
- * The console: a page for people, served from the jar as it lies in {@code src/main/resources/console}, with the browser libraries
- * of their own jars beside it. It knows nothing of the cluster; the page asks the other routes. May depend on http only.
+ * Serves the web console from the jar, unchanged from {@code src/main/resources/console}, along with the browser
+ * libraries from their own jars. This package knows nothing about the cluster; the page calls the other routes. May
+ * depend on http only.
  */
 @NullMarked
 package io.millrace.http.console;

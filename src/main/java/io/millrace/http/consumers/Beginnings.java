@@ -28,19 +28,25 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Where a consumer begins in its partitions: where its group is, or where its policy says. Owned by the hub's context.
+ * Determines a consumer's initial position in each partition, from the committed offset or the reset policy. Owned by
+ * the hub's context.
  *
- * <p>The policy {@code latest} means the end of a partition at the moment when the consumer got it: what is written before the
- * first poll is for this consumer.
+ * <p>The {@code latest} policy means the end offset at the time of assignment, so records produced before the first
+ * poll are consumed.
  */
 final class Beginnings {
     private final String groupId;
     private final ConsumerSettings settings;
     private final GroupService groups;
     private final RoutedOffsets offsets;
-    /** Of partitions that the group had no position in when the consumer got them, for the policy {@code latest}. */
+    /**
+     * For the {@code latest} policy: the end offsets of partitions that had no committed offset when they were
+     * assigned.
+     */
     private final Map<TopicIdPartition, Long> ends = new HashMap<>();
-    /** Partitions whose position is not in the log: there the policy counts, whatever is committed. */
+    /**
+     * Partitions whose position is out of range. The reset policy applies to them regardless of the committed offset.
+     */
     private final Set<TopicIdPartition> astray = new HashSet<>();
 
     private Future<Void> looking = Future.succeededFuture();
@@ -52,7 +58,7 @@ final class Beginnings {
         this.offsets = offsets;
     }
 
-    /** Looks where partitions end that the consumer has got just now; true when there is something new. */
+    /** Looks up the end offsets of newly assigned partitions. Returns true if it found any new ones. */
     Future<Boolean> lookAtEnds(Collection<TopicIdPartition> got) {
         List<TopicIdPartition> unknown =
                 got.stream().filter(place -> !ends.containsKey(place)).toList();
@@ -75,17 +81,17 @@ final class Beginnings {
         return looked.map(done -> ends.size() > before);
     }
 
-    /** Completes when nothing is looked for any more, be it found or not. */
+    /** Completes when all lookups have finished, successfully or not. */
     Future<Void> settled() {
         return looking.otherwiseEmpty();
     }
 
-    /** Ends that were found and that the group has no position for. */
+    /** Returns the end offsets found for partitions without a committed offset. */
     Map<TopicIdPartition, Long> ends() {
         return Map.copyOf(ends);
     }
 
-    /** The first offset of each place; a place is left out while a transaction that moves its position is open. */
+    /** Returns the initial offset of each partition, omitting those with a pending transactional offset commit. */
     Future<Map<TopicIdPartition, Long>> find(List<TopicIdPartition> places) {
         return looking.transform(looked -> fetch(places)).compose(committed -> {
             Map<TopicIdPartition, Long> found = new HashMap<>();
@@ -129,25 +135,25 @@ final class Beginnings {
         return end != null ? Future.succeededFuture(end) : find(place, settings.reset() == OffsetReset.EARLIEST);
     }
 
-    /** The first or the last offset of a partition. */
+    /** Returns a partition's earliest or latest offset. */
     Future<Long> find(TopicIdPartition place, boolean beginning) {
         OffsetQuery query = beginning ? new OffsetQuery.Earliest() : new OffsetQuery.Latest(settings.isolation());
         return offsets.find(new PartitionRef(place.topicId(), place.topic(), place.partition(), -1), query)
                 .map((Outcome<Long> outcome) -> Problems.valueOf(outcome));
     }
 
-    /** The position in this partition is not in its log. */
+    /** Records that the position in this partition is out of range. */
     void lost(TopicIdPartition place) {
         ends.remove(place);
         astray.add(place);
     }
 
-    /** The consumer has a position in this partition. */
+    /** Records that the consumer has a position in this partition. */
     void begun(TopicIdPartition place) {
         astray.remove(place);
     }
 
-    /** The group knows positions in these partitions, which count more than where they ended. */
+    /** Records committed offsets, which take precedence over the stored end offsets. */
     void committed(List<OffsetCommit.Position> positions) {
         positions.forEach(position -> ends.remove(new TopicIdPartition(
                 position.topicId(),
@@ -155,13 +161,13 @@ final class Beginnings {
                 position.partition().partition())));
     }
 
-    /** Forgets partitions that the consumer lost. */
+    /** Drops the partitions that are no longer assigned. */
     void retain(Set<TopicIdPartition> assigned) {
         ends.keySet().retainAll(assigned);
         astray.retainAll(assigned);
     }
 
-    /** What another node has to know to begin at the same places. */
+    /** Returns the state that another broker needs to start at the same offsets. */
     JsonArray note() {
         JsonArray note = new JsonArray();
         ends.forEach((place, end) -> note.add(new JsonObject()
@@ -172,7 +178,7 @@ final class Beginnings {
         return note;
     }
 
-    /** Takes up what a note says. */
+    /** Restores the state from a snapshot. */
     void resume(JsonArray note) {
         note.forEach(each -> {
             JsonObject place = (JsonObject) each;

@@ -6,8 +6,8 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 
 /**
- * The partitions that a client chose itself instead of sharing them with its group. By name, because with Kafka's consumers they may
- * be chosen before they exist. Owned by the hub's context.
+ * The partitions that a client assigned manually instead of through its group. They are stored by name because, as with
+ * Kafka's consumer, they can be assigned before they exist. Owned by the hub's context.
  */
 final class ChosenPartitions {
     private final ClusterView cluster;
@@ -29,7 +29,7 @@ final class ChosenPartitions {
         return names;
     }
 
-    /** Those that there are now. */
+    /** Returns the assigned partitions that currently exist. */
     Set<TopicIdPartition> places() {
         Set<TopicIdPartition> places = new LinkedHashSet<>();
         for (TopicPartition name : names) {

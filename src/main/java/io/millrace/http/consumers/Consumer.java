@@ -27,11 +27,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** One consumer of an HTTP client: its part in its group, its partitions, and its polls. Owned by the hub's context. */
+/** The consumer instance of an HTTP client: its group membership, partitions and polls. Owned by the hub's context. */
 final class Consumer {
     final String groupId;
     final String name;
-    /** As the client wrote it. */
+    /** The config as the client sent it. */
     private final JsonObject wanted;
 
     final ConsumerSettings settings;
@@ -39,20 +39,23 @@ final class Consumer {
     private final Beginnings beginnings;
     final Positions positions;
     private final PositionedReads reads;
-    /** When there are any, there is no membership. */
+    /** Manually assigned partitions. If there are any, the consumer is not a group member. */
     private final ChosenPartitions chosen;
 
     private Future<Void> beating = Future.succeededFuture();
     private final Polls polls;
     private boolean closed;
     private boolean noteworthy;
-    /** Who used it last: what that client may not read neither moves nor gets a position. */
+    /**
+     * The permissions of the last caller. Positions are neither initialized nor advanced in topics that it may not
+     * read.
+     */
     Rights reader = Rights.OF_NODE;
 
-    /** Who named what it reads; empty when another node heard it. */
+    /** The principal that set the subscription, or empty if another broker received it. */
     private String subscriber = "";
 
-    /** Whether it is that of a stream, whose node says all the time that it is there. */
+    /** Whether the consumer belongs to a stream, whose broker sends regular keep-alives. */
     boolean ofStream;
 
     long lastUsedMs;
@@ -86,7 +89,7 @@ final class Consumer {
                 memory);
     }
 
-    /** Everything that another node needs to go on in this one's place. */
+    /** Returns a snapshot from which another broker can restore this consumer. */
     JsonObject note() {
         noteworthy = false;
         JsonArray places = new JsonArray();
@@ -104,12 +107,12 @@ final class Consumer {
                 .put("ends", beginnings.note());
     }
 
-    /** Whether something has changed that belongs into the note. */
+    /** Returns whether any state in the snapshot has changed. */
     boolean noteworthy() {
         return noteworthy;
     }
 
-    /** Takes up what a note says. */
+    /** Restores the state from a snapshot. */
     void resume(JsonObject note) {
         List<String> topics = new ArrayList<>();
         note.getJsonArray("topics").forEach(topic -> topics.add((String) topic));
@@ -121,7 +124,7 @@ final class Consumer {
             places.add(new TopicPartition(place.getString("topic"), place.getInteger("partition")));
         });
         chosen.choose(places);
-        beginnings.resume(note.getJsonArray("ends", new JsonArray())); // Nodes of earlier versions write none.
+        beginnings.resume(note.getJsonArray("ends", new JsonArray())); // Older brokers do not write this field.
     }
 
     boolean subscribed() {
@@ -136,7 +139,7 @@ final class Consumer {
         return closed;
     }
 
-    /** The partitions it reads now. */
+    /** Returns the currently assigned partitions. */
     Set<TopicIdPartition> assigned() {
         return chosen.isEmpty() ? membership.owned() : chosen.places();
     }
@@ -145,14 +148,17 @@ final class Consumer {
         return places.stream().filter(place -> reader.mayRead(place.topic())).collect(Collectors.toSet());
     }
 
-    /** Topics that the client named; those that only fit its pattern are its own without those that it may not read. */
+    /**
+     * Returns the topics that the client named explicitly. Pattern matches are not included; they are limited to topics
+     * that it may read.
+     */
     private Set<String> named() {
         return chosen.isEmpty()
                 ? Set.copyOf(membership.topics())
                 : chosen.names().stream().map(TopicPartition::topic).collect(Collectors.toSet());
     }
 
-    /** The same by name, with those that it chose and that are not there yet. */
+    /** Returns the assignment by name, including manually assigned partitions that do not exist yet. */
     List<TopicPartition> assignment() {
         Stream<TopicPartition> names = chosen.isEmpty()
                 ? membership.owned().stream().map(place -> new TopicPartition(place.topic(), place.partition()))
@@ -186,7 +192,7 @@ final class Consumer {
         return beginnings.settled();
     }
 
-    /** Nobody fails by this: what is not found now is found by the first poll, which says what is wrong. */
+    /** Failures are ignored. The first poll repeats the lookup and reports any error. */
     private void lookAtEnds(Set<TopicIdPartition> got) {
         positions.lookAtEnds(readable(got)).onSuccess(found -> noteworthy |= found);
     }
@@ -200,15 +206,16 @@ final class Consumer {
         });
     }
 
-    /** Leaves for good. */
+    /** Leaves the group permanently. */
     Future<Void> close() {
         closed = true;
         return positions.commitIfWanted().eventually(membership::leave);
     }
 
     /**
-     * Tells the group that the consumer is there; positions in partitions that it lost are committed before they are given up, if it
-     * commits itself. Who asks meanwhile is answered with that, for the group must not hear of it before.
+     * Sends a heartbeat. With auto-commit, the positions of revoked partitions are committed before the revocation is
+     * acknowledged. Concurrent callers share the heartbeat in flight, so that the coordinator is not notified before
+     * the commit.
      */
     Future<Void> heartbeat() {
         if (beating.isComplete()) {
@@ -219,7 +226,7 @@ final class Consumer {
 
     private Future<Void> beat() {
         if (closed || !subscribed()) {
-            return Future.succeededFuture(); // A poll that is under way must not bring it back.
+            return Future.succeededFuture(); // A poll in progress must not make it rejoin.
         }
         Set<TopicIdPartition> before = membership.owned();
         return membership.heartbeat().compose(done -> {
@@ -229,12 +236,12 @@ final class Consumer {
             }
             Future<Void> saved = positions.commitIfWanted();
             positions.retain(now);
-            lookAtEnds(now); // The group must not wait for that.
+            lookAtEnds(now); // Do not keep the group waiting for the acknowledgement.
             return membership.hasNews() && membership.joined() ? saved.transform(ignored -> beat()) : saved;
         });
     }
 
-    /** Hands over records; waits for the first until {@code clock} says that it is time. */
+    /** Returns records, waiting for the first one until {@code clock} expires. */
     Future<RecordArray> poll(String exchange, int maxBytes, PollClock clock) {
         if (!subscribed() && chosen.isEmpty()) {
             throw new RequestRefused(
@@ -257,14 +264,14 @@ final class Consumer {
                 found -> reads.undo());
     }
 
-    /** The client did not get the answer to a request: it reads the same records again. */
+    /** Rewinds after a response did not reach the client, so that it reads the same records again. */
     void undelivered(String exchange) {
         polls.undelivered(exchange);
     }
 
     private Future<RecordArray> pollOn(int maxBytes, PollClock clock) {
         Set<TopicIdPartition> assigned = assigned();
-        positions.retain(assigned); // A chosen topic may have been deleted, and may be another one of that name by now.
+        positions.retain(assigned); // A manually assigned topic may have been deleted and recreated.
         Set<TopicIdPartition> readable = readable(assigned);
         return positions
                 .findMissing(readable)
@@ -278,8 +285,8 @@ final class Consumer {
     }
 
     /**
-     * A read that found nothing has waited, unless it was refused. A consumer that waits for its partitions asks for them more often
-     * than the group wants to hear of it.
+     * An empty read has already waited, unless it failed. A consumer that awaits its assignment sends heartbeats more
+     * often than the group's interval.
      */
     private Future<Void> pause(PollClock clock) {
         if (!positions.isEmpty() && !reads.refused()) {

@@ -12,17 +12,15 @@ import io.vertx.core.json.JsonObject;
 import java.util.HashMap;
 import java.util.Map;
 
-/**
- * What a client does with its consumer, for a part of this node that is such a client: on whichever node the consumer is. Immutable.
- */
+/** An in-process client of the consumer API. It reaches the consumer on whichever broker hosts it. Immutable. */
 public final class ConsumerCalls {
-    /** Header of the requests that are made here; none that comes over HTTP has it. */
+    /** The header that marks requests made by this class. Requests received over HTTP never have it. */
     static final String STREAM = "stream";
 
     private final Map<String, ApiHandler> handlers;
     private final Rights rights;
 
-    /** Calls these handlers, by the names under which nodes know them. */
+    /** Creates a client of these handlers, which are keyed by their inter-broker names. */
     public ConsumerCalls(Map<String, ApiHandler> handlers) {
         this(Map.copyOf(handlers), Rights.OF_NODE);
     }
@@ -32,7 +30,7 @@ public final class ConsumerCalls {
         this.rights = rights;
     }
 
-    /** The same for somebody, who gets what that caller may have. */
+    /** Returns a client that acts with the given caller's permissions. */
     public ConsumerCalls by(Rights caller) {
         return new ConsumerCalls(handlers, caller);
     }
@@ -50,19 +48,19 @@ public final class ConsumerCalls {
                 new JsonObject().put("topics", new JsonArray().add(topic)));
     }
 
-    /** The next records; waits for the first so long. */
+    /** Polls for records, waiting at most the timeout for the first one. */
     public Future<ApiReply> records(String groupId, String name, long timeoutMs, int maxBytes) {
         Map<String, String> query =
                 Map.of("timeout", Long.toString(timeoutMs), "max_bytes", Integer.toString(maxBytes));
         return call("consumer-records", groupId, name, query, new JsonObject());
     }
 
-    /** Says that the consumer is still wanted, while nobody reads. */
+    /** Keeps the consumer alive while it is not being polled. */
     public Future<ApiReply> touch(String groupId, String name) {
         return call("consumer-subscription", groupId, name, Map.of(), new JsonObject());
     }
 
-    /** Commits everything that was handed over. */
+    /** Commits the offsets of all delivered records. */
     public Future<ApiReply> commit(String groupId, String name) {
         return call("consumer-commit", groupId, name, Map.of(), new JsonObject());
     }

@@ -37,10 +37,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The consumers of HTTP clients on this node: made, found, kept alive in their groups, closed when nobody uses them.
+ * Hosts the HTTP consumers on this broker: creates them, looks them up, sends their heartbeats and closes idle ones.
  *
- * <p>Owned by one event-loop context: requests come to it from theirs and go back. Invariant: there are at most as many consumers
- * as the config allows.
+ * <p>Owned by one event-loop context, to which requests are dispatched from their own. Invariant: the number of
+ * consumers never exceeds the configured maximum.
  */
 public final class ConsumerHub {
     private static final Logger log = LoggerFactory.getLogger(ConsumerHub.class);
@@ -48,7 +48,7 @@ public final class ConsumerHub {
     private static final long STREAM_SILENCE_MS = 45_000;
     private static final int LEARNING_ATTEMPTS = 20;
     private static final long LEARNING_PAUSE_MS = 2_000;
-    /** Nodes of a cluster have about as many consumers together as there are nodes. */
+    /** Snapshots kept per allowed local consumer, because a broker keeps those of the whole cluster. */
     private static final int NOTES_OF_CONSUMER = 10;
 
     private final Vertx vertx;
@@ -70,9 +70,9 @@ public final class ConsumerHub {
     private record Key(String groupId, String name) {}
 
     /**
-     * What the hub stands on. Immutable.
+     * The hub's dependencies. Immutable.
      *
-     * @param shareSessionMs how long the consumers of a share group may be silent
+     * @param shareSessionMs the session timeout of share group members
      */
     public record Ports(
             Vertx vertx,
@@ -88,7 +88,7 @@ public final class ConsumerHub {
             RoutedShares shares,
             ToIntFunction<String> shareSessionMs) {}
 
-    /** A hub on a context of its own. */
+    /** Creates a hub with its own context. */
     public ConsumerHub(Ports ports, int maxConsumers, long idleTimeoutMs) {
         this.vertx = ports.vertx();
         this.context = vertx.getOrCreateContext();
@@ -112,7 +112,7 @@ public final class ConsumerHub {
                 groups, cluster, ports.shares(), schemas, memory, ports.shareSessionMs(), this::clock, notes);
     }
 
-    /** A handler that runs on the hub's context, and another one for share consumers. */
+    /** Returns a handler that runs on the hub's context, with a separate handler for share consumers. */
     ApiHandler onHub(ApiHandler handler, BiFunction<ApiRequest, Long, Future<ApiReply>> ofShares) {
         return onHub(request -> shares.has(request.pathParameter("group"), request.pathParameter("name"))
                 ? ofShares.apply(request, nowMs())
@@ -123,7 +123,7 @@ public final class ConsumerHub {
         return shares;
     }
 
-    /** Begins to keep consumers alive. */
+    /** Starts the periodic consumer heartbeats. */
     public void start() {
         notes.serve(this);
         context.runOnContext(ignored -> {
@@ -132,7 +132,7 @@ public final class ConsumerHub {
         });
     }
 
-    /** Takes over what the other nodes remember, before they are restarted as well; those of earlier versions do not tell. */
+    /** Loads the consumer snapshots of the other brokers before they restart too. Older brokers do not provide them. */
     private void learn(int attempts) {
         List<Future<Answers>> asked =
                 IntStream.range(0, ConsumerNotes.PARTS).mapToObj(notes::ask).toList();
@@ -151,7 +151,7 @@ public final class ConsumerHub {
                 }));
     }
 
-    /** A handler that runs on the hub's context. */
+    /** Returns a handler that runs on the hub's context. */
     ApiHandler onHub(ApiHandler handler) {
         return request -> {
             Promise<ApiReply> answer = Promise.promise();
@@ -172,14 +172,14 @@ public final class ConsumerHub {
         };
     }
 
-    /** Whether a request is about no consumer in particular, or about one that this node has or remembers. */
+    /** Returns whether a request names no consumer, or one that this broker hosts or has a snapshot of. */
     private boolean isKnown(ApiRequest request) {
         String groupId = request.path().getOrDefault("group", "");
         String name = request.path().getOrDefault("name", "");
         return name.isEmpty() || consumers.containsKey(new Key(groupId, name)) || remembers(groupId, name);
     }
 
-    /** Whether this node could go on with a consumer. */
+    /** Returns whether this broker can restore a consumer. */
     boolean remembers(String groupId, String name) {
         return notes.find(groupId, name).isPresent();
     }
@@ -188,7 +188,7 @@ public final class ConsumerHub {
         return Future.succeededFuture(request).compose(handler::handle);
     }
 
-    /** Makes a share consumer; returns its name. */
+    /** Creates a share consumer and returns its name. */
     String createShared(String groupId, JsonObject settings) {
         requireRoom();
         requireFree(groupId, settings.getValue("name") instanceof String name ? name : "");
@@ -246,12 +246,15 @@ public final class ConsumerHub {
         return consumer;
     }
 
-    /** What a consumer reads has changed: other nodes are to know. */
+    /** Publishes a consumer's changed subscription or assignment to the other brokers. */
     void changed(Consumer consumer) {
         notes.write(consumer.note());
     }
 
-    /** A consumer that another node had, when this one coordinates its group now: the same member, which joins again. */
+    /**
+     * Restores a consumer from another broker after this one became its group's coordinator. It rejoins as the same
+     * member.
+     */
     private Optional<Consumer> restored(String groupId, String name) {
         return notes.find(groupId, name).map(note -> {
             log.info("Resumed consumer '{}' of group '{}' on this broker", name, groupId);
@@ -262,7 +265,7 @@ public final class ConsumerHub {
         });
     }
 
-    /** The consumer that the path of a request names. */
+    /** Returns the consumer named in the request path. */
     Consumer find(ApiRequest request) {
         Consumer consumer = find(request.pathParameter("group"), request.pathParameter("name"));
         consumer.reader = request.rights();
@@ -292,7 +295,10 @@ public final class ConsumerHub {
         return consumer.close();
     }
 
-    /** Another node has this consumer now: what is left of it here must not come back with the positions it had. */
+    /**
+     * Discards the local state of a consumer that moved to another broker, so that its stale positions are never
+     * reused.
+     */
     void elsewhere(String groupId, String name) {
         consumers.remove(new Key(groupId, name));
         shares.elsewhere(groupId, name);
@@ -307,7 +313,7 @@ public final class ConsumerHub {
         return clock.monotonicMs();
     }
 
-    /** The node of a stream may die without a word, and others want its partitions. */
+    /** A stream's broker can fail without notice, and other members are waiting for its partitions. */
     private long patienceMs(Consumer consumer) {
         return consumer.ofStream ? Math.min(STREAM_SILENCE_MS, idleTimeoutMs) : idleTimeoutMs;
     }
@@ -316,7 +322,7 @@ public final class ConsumerHub {
         long nowMs = nowMs();
         shares.check(nowMs, nowMs - idleTimeoutMs);
         List<Consumer> idle = new ArrayList<>();
-        for (Consumer consumer : List.copyOf(consumers.values())) { // One that is gone is removed at once.
+        for (Consumer consumer : List.copyOf(consumers.values())) { // A consumer that is gone is removed immediately.
             if (!consumer.polling() && nowMs - consumer.lastUsedMs > patienceMs(consumer)) {
                 idle.add(consumer);
             } else if (consumer.subscribed() && nowMs >= consumer.nextHeartbeatMs) {
@@ -333,7 +339,7 @@ public final class ConsumerHub {
         }
     }
 
-    /** A group that is not coordinated here any more takes its consumers with it: {@link #restored} where it is now. */
+    /** When the coordinator moves, the group's consumers move with it and are {@link #restored} there. */
     private void gone(Consumer consumer, Throwable failure) {
         boolean elsewhere =
                 failure instanceof RequestRefused refused && refused.problem().code() == ProblemCode.NO_COORDINATOR;

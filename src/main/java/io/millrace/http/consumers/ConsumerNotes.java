@@ -17,27 +17,28 @@ import java.util.Optional;
 import java.util.function.BiPredicate;
 
 /**
- * What every node remembers of the consumers of all nodes: as whom they are members, what their clients wanted, what they read. When
- * the coordinator of a group moves, or its node is gone, the next node makes them anew from that, and they go on where the group is. A node
- * that has just started asks the others for all that they remember.
+ * Snapshots of all HTTP consumers in the cluster, replicated to every broker: member identity, config and subscription.
+ * When a group's coordinator moves or fails, the new coordinator recreates the consumers from them, and they resume at
+ * the committed offsets. A starting broker loads the snapshots from the others.
  *
- * <p>Owned by the hub's context. Bounded in number and by {@code heap.http.max.bytes}: the notes that were written the longest ago are forgotten first.
+ * <p>Owned by the hub's context. Bounded by count and by {@code heap.http.max.bytes}; the least recently written
+ * snapshots are evicted first.
  */
 final class ConsumerNotes implements ShareHub.Notes {
     private static final String HANDLER = "consumer-note";
     private static final String SEARCH = "consumer-note-search";
     private static final String ALL = "consumer-notes";
-    /** In so many parts notes go to a node that has just started: each is an answer of a size that does nobody harm. */
+    /** The number of chunks in which a starting broker loads the snapshots, which keeps each response small. */
     static final int PARTS = 8;
 
-    /** How often a note was written: of two, the later is true. */
+    /** The field with a snapshot's version. The higher version wins. */
     private static final String TURN = "turn";
 
     private static final int CONSUMER_BYTES = 6 << 10;
     private static final int HEAP_PER_JSON_BYTE = 12;
 
     private final EveryNode nodes;
-    /** Tells the notes of this node from those of others. */
+    /** Distinguishes this broker's snapshots from those of others. */
     private final String writer;
 
     private final int maxNotes;
@@ -45,10 +46,12 @@ final class ConsumerNotes implements ShareHub.Notes {
     private final BiPredicate<String, String> isLive;
     private final Map<String, Kept> notes = new LinkedHashMap<>();
 
-    /** A note, with the heap that it and its consumer are counted for. */
+    /** A snapshot and the heap charged for it and its consumer. */
     private record Kept(JsonObject note, long heapBytes) {}
 
-    /** @param isLive whether this node runs the consumer of a group and name; its note is never forgotten */
+    /**
+     * @param isLive whether this broker hosts the consumer with a given group and name; its snapshot is never evicted
+     */
     ConsumerNotes(EveryNode nodes, String writer, int maxNotes, HeapAccount heap, BiPredicate<String, String> isLive) {
         this.writer = writer;
         this.nodes = nodes;
@@ -62,7 +65,9 @@ final class ConsumerNotes implements ShareHub.Notes {
         return CONSUMER_BYTES + (long) HEAP_PER_JSON_BYTE * jsonBytes;
     }
 
-    /** Forgets the oldest notes of consumers that do not run here until the bytes fit. Returns whether they do. */
+    /**
+     * Evicts the oldest snapshots of consumers that are not hosted here until the bytes fit. Returns whether they do.
+     */
     boolean makeSpace(long bytes) {
         Iterator<Kept> oldest = notes.values().iterator();
         while ((notes.size() > maxNotes || !heap.admits(bytes)) && oldest.hasNext()) {
@@ -75,7 +80,7 @@ final class ConsumerNotes implements ShareHub.Notes {
         return heap.admits(bytes);
     }
 
-    /** Takes the notes of other nodes from now on. */
+    /** Starts accepting snapshots from other brokers. */
     void serve(ConsumerHub hub) {
         nodes.register(HANDLER, hub.onHub(request -> {
             JsonObject note = request.body().toJsonObject();
@@ -97,7 +102,7 @@ final class ConsumerNotes implements ShareHub.Notes {
         }));
     }
 
-    /** Asks every node for a part of what it remembers. */
+    /** Requests one chunk of snapshots from every broker. */
     Future<EveryNode.Answers> ask(int part) {
         return nodes.ask(ALL, request(new JsonObject().put("part", part)));
     }
@@ -112,14 +117,14 @@ final class ConsumerNotes implements ShareHub.Notes {
         return found;
     }
 
-    /** Asks every node for the note of a consumer that this one does not know. */
+    /** Queries every broker for the snapshot of a consumer that is unknown here. */
     Future<Optional<JsonObject>> search(String groupId, String name) {
         JsonObject wanted = new JsonObject().put("group", groupId).put("name", name);
         return nodes.ask(SEARCH, request(wanted))
                 .map(answers -> answers.found().stream().max(Comparator.comparingInt(ConsumerNotes::turn)));
     }
 
-    /** Takes what another node remembers, unless this one has heard more meanwhile. */
+    /** Stores another broker's snapshot unless the local one is newer. */
     void learn(JsonObject note) {
         int known = find(note.getString("group"), note.getString("name"))
                 .map(ConsumerNotes::turn)
@@ -129,7 +134,7 @@ final class ConsumerNotes implements ShareHub.Notes {
         }
     }
 
-    /** Nodes of earlier versions count no turns. */
+    /** Older brokers do not version their snapshots. */
     private static int turn(JsonObject note) {
         return note.getInteger(TURN, 0);
     }
@@ -144,7 +149,7 @@ final class ConsumerNotes implements ShareHub.Notes {
 
     private void take(JsonObject note) {
         String key = key(note.getString("group"), note.getString("name"));
-        Kept earlier = notes.remove(key); // So that it comes last again.
+        Kept earlier = notes.remove(key); // Removed first, so that it is reinserted as the newest entry.
         if (earlier != null) {
             heap.add(-earlier.heapBytes());
         }
@@ -158,13 +163,13 @@ final class ConsumerNotes implements ShareHub.Notes {
         }
     }
 
-    /** Has every node know a consumer as it is now. Nobody waits for that: a note that is lost costs its client a new consumer. */
+    /** Broadcasts a consumer's snapshot without waiting. If it is lost, the client has to create a new consumer. */
     @Override
     public void write(JsonObject note) {
         tell(note);
     }
 
-    /** Has every node forget a consumer. */
+    /** Removes a consumer's snapshot from every broker. */
     @Override
     public void forget(String groupId, String name) {
         tell(new JsonObject().put("group", groupId).put("name", name).put("closed", true));

@@ -43,8 +43,8 @@ import java.util.TreeSet;
 import java.util.function.BiFunction;
 
 /**
- * Consumers over HTTP, as the REST proxies for Kafka have them; whichever node is asked, the one that coordinates the group
- * answers. Thread-safe because handlers run on the hub's context.
+ * Serves the consumer API of the Kafka REST proxies. Requests are forwarded to the group coordinator. Thread-safe
+ * because handlers run on the hub's context.
  */
 public final class ConsumerResource {
     private static final String INSTANCE = "/consumers/{group}/instances/{name}";
@@ -57,7 +57,7 @@ public final class ConsumerResource {
     private final ForwardedRequests forwarded;
     private final CoordinatorLookup coordinators;
     private final PositionHandlers positions;
-    /** By the names under which other nodes know them. Filled when the routes are added. */
+    /** The handlers by inter-broker name. Populated when the routes are added. */
     private final Map<String, ApiHandler> handlers = new HashMap<>();
 
     public ConsumerResource(
@@ -142,7 +142,7 @@ public final class ConsumerResource {
                 .as("seekToEnd");
     }
 
-    /** The same without HTTP; to be asked for once the routes are added. */
+    /** Returns an in-process client of this API. Must be called after the routes are added. */
     public ConsumerCalls calls() {
         return new ConsumerCalls(handlers);
     }
@@ -151,7 +151,7 @@ public final class ConsumerResource {
         return byOwner(name, hub.onHub(handler, ofShares));
     }
 
-    /** What share consumers cannot do. */
+    /** Wraps an operation that share consumers do not support. */
     private ApiHandler positioned(String name, ApiHandler handler) {
         return owned(name, handler, (request, nowMs) -> ShareHub.noPositions(request));
     }
@@ -199,7 +199,7 @@ public final class ConsumerResource {
         return hub.shares().subscribe(request, nowMs);
     }
 
-    /** As with Kafka's consumers, a subscription to no topics takes back the one before. */
+    /** As with Kafka's consumer, subscribing to an empty list unsubscribes. */
     private Future<ApiReply> subscribe(ApiRequest request) {
         hub.requireHeap(request, "subscribe a consumer");
         Consumer consumer = hub.find(request);
@@ -245,13 +245,13 @@ public final class ConsumerResource {
         byTopic.forEach((topic, numbers) -> partitions.add(new JsonObject().put(topic, numbers)));
         Set<String> topics = new TreeSet<>(consumer.membership.topics());
         topics.removeIf(topic -> !request.rights().seeTopic(topic));
-        topics.addAll(byTopic.keySet()); // Those of a pattern, and those of partitions that the client chose.
+        topics.addAll(byTopic.keySet()); // Includes topics from a pattern and from manually assigned partitions.
         return reply(new JsonObject()
                 .put("topics", new JsonArray(List.copyOf(topics)))
                 .put("partitions", partitions));
     }
 
-    /** Somebody else may have chosen what it reads. */
+    /** Filtered, because another principal may have set the subscription. */
     private static List<TopicPartition> seen(Consumer consumer, ApiRequest request) {
         return consumer.assignment().stream()
                 .filter(place -> request.rights().seeTopic(place.topic()))
@@ -305,7 +305,7 @@ public final class ConsumerResource {
         }
     }
 
-    /** JSON as Confluent's proxy answers it. */
+    /** Returns a JSON response as Confluent's REST proxy does. */
     static Future<ApiReply> reply(JsonObject body) {
         return Future.succeededFuture(ApiReply.of(200, MediaTypes.KAFKA_V2, body.toBuffer()));
     }

@@ -17,10 +17,10 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * What a client wants of its consumer. Immutable.
+ * The config of an HTTP consumer. Immutable.
  *
- * @param name empty where the node is to choose one
- * @param reset where to begin without a committed position
+ * @param name empty if the broker should generate one
+ * @param reset where to start if there is no committed offset
  */
 record ConsumerSettings(
         Optional<String> name,
@@ -30,14 +30,14 @@ record ConsumerSettings(
         int minBytes,
         int requestTimeoutMs,
         FetchIsolation isolation) {
-    /** As Kafka has it. */
+    /** Kafka's offset reset policies. */
     enum OffsetReset {
         EARLIEST,
         LATEST,
         NONE
     }
 
-    /** Two switches say the same: the first is the Strimzi bridge's, the second Confluent's, as is {@code id}. */
+    /** Two flags are synonyms: the first is the Strimzi bridge's, and the second is Confluent's, as is {@code id}. */
     static final BodySchema BODY = object().with("name", text())
             .with("id", text())
             .with("type", oneOf("consumer", "share"))
@@ -51,10 +51,10 @@ record ConsumerSettings(
             .with("isolation.level", oneOf("read_uncommitted", "read_committed"));
 
     private static final int MAX_NAME_CHARS = 200;
-    /** As Confluent's proxy has it; clients that poll in a loop count on an answer soon. */
+    /** The default of Confluent's REST proxy. Clients that poll in a loop rely on a prompt response. */
     private static final int DEFAULT_TIMEOUT_MS = 1_000;
 
-    /** The body of a creation; numbers and switches may be in quotes, as clients of REST proxies send them. */
+    /** Parses the body of a create request. Numbers and booleans may be quoted, as REST proxy clients send them. */
     static ConsumerSettings read(JsonFields body) {
         Optional<String> name = body.text("name");
         name.filter(text -> text.isEmpty() || text.length() > MAX_NAME_CHARS).ifPresent(text -> {
@@ -63,7 +63,9 @@ record ConsumerSettings(
         body.text("type").filter(type -> !type.equals("consumer")).ifPresent(type -> {
             throw bad("Unknown consumer type '" + type + "'. Valid values: consumer, share.");
         });
-        body.text("id"); // Told the proxies of a cluster apart; names are enough where any node serves any consumer.
+        body.text(
+                "id"); // Distinguished the proxy instances of a cluster. The name is enough here, because any broker
+                       // serves any consumer.
         ConsumerSettings settings = new ConsumerSettings(
                 name,
                 format(body.text("format").orElse("binary")),
@@ -111,7 +113,7 @@ record ConsumerSettings(
         };
     }
 
-    /** In the words of Kafka's clients, for clients of the proxies get to see them. */
+    /** Uses the wording of Kafka's clients, which the REST proxies pass on to theirs. */
     private static RequestRefused bad(String key, String value, String expected) {
         return bad("Invalid value " + value + " for configuration " + key + ": " + expected);
     }

@@ -25,9 +25,10 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * One consumer's membership in its group, by the consumer protocol: joins, goes on, takes what it is assigned, leaves. Owned by the
- * hub's context. Invariants: {@link #owned} is what the coordinator was last told or is told next; requests are made one after the
- * other, for an answer about an older epoch must not come behind one about a newer.
+ * One consumer's group membership under the consumer protocol: joins, sends heartbeats, accepts assignments and leaves.
+ * Owned by the hub's context. Invariants: {@link #owned} is what was last reported to the coordinator or will be
+ * reported next, and requests are sent sequentially, so that a response for an older epoch never follows one for a
+ * newer epoch.
  */
 final class GroupMembership {
     private static final int JOINING = 0;
@@ -43,13 +44,13 @@ final class GroupMembership {
     private Optional<String> pattern = Optional.empty();
     private int epoch = JOINING;
     private boolean joined;
-    /** Whether the coordinator may know this member, be it from another node. */
+    /** Whether the coordinator may know this member, possibly through another broker. */
     private boolean heardOf;
 
     private boolean sayOwned = true;
     private Future<Void> asked = Future.succeededFuture();
     private Set<TopicIdPartition> owned = Set.of();
-    /** Of who used the consumer last: a pattern finds what that client may read. */
+    /** The permissions of the last caller. A pattern matches only the topics that it may read. */
     private Rights rights = Rights.OF_NODE;
 
     private int heartbeatIntervalMs = 5_000;
@@ -94,24 +95,24 @@ final class GroupMembership {
         rights = caller;
     }
 
-    /** Whether the client may know of the schemas of a subject. */
+    /** Returns whether a subject's schemas are visible to the client. */
     boolean sees(SubjectName subject) {
         return SubjectAccess.sees(rights, subject);
     }
 
-    /** Wants other topics from the next heartbeat on. */
+    /** Changes the subscription, effective with the next heartbeat. */
     void subscribe(List<String> names, Optional<String> regex) {
         topics = List.copyOf(names);
         pattern = regex;
         sayOwned = true;
     }
 
-    /** Goes on as a member that another node had: the coordinator may wait for it. */
+    /** Resumes a member that another broker hosted, which the coordinator may be waiting for. */
     void resume() {
         heardOf = true;
     }
 
-    /** Tells the coordinator what is owned, and takes what it says; owned partitions may have changed afterwards. */
+    /** Reports the owned partitions and applies the coordinator's response, which may change them. */
     Future<Void> heartbeat() {
         if (!asked.isComplete()) {
             return sayOwned ? asked.transform(heard -> heartbeat()) : asked;
@@ -120,7 +121,7 @@ final class GroupMembership {
         return asked;
     }
 
-    /** What is not sure to have been heard is said in full, and is then answered in full. */
+    /** If the previous heartbeat may have been lost, sends the full state and gets a full response. */
     private Future<Void> ask() {
         boolean full = !joined || sayOwned;
         ConsumerGroupHeartbeat heartbeat = new ConsumerGroupHeartbeat(
@@ -158,7 +159,7 @@ final class GroupMembership {
                 .refusal()
                 .reason();
         if (reason == Refusal.Reason.UNKNOWN_MEMBER_ID || reason == Refusal.Reason.FENCED_MEMBER_EPOCH) {
-            joined = false; // The group went on without this member: it joins again and owns nothing until then.
+            joined = false; // The member was removed from the group. It rejoins and owns nothing until then.
             owned = Set.of();
             sayOwned = true;
             return;
@@ -178,7 +179,7 @@ final class GroupMembership {
         owned = assigned;
     }
 
-    /** Whether the coordinator waits to hear that partitions were given up or taken. */
+    /** Returns whether the coordinator is waiting for an assignment change to be acknowledged. */
     boolean hasNews() {
         return !joined || sayOwned;
     }

@@ -12,7 +12,10 @@ import io.millrace.security.access.Operation;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Partitions that requests name, found among those that there are. Thread-safe because it has no mutable state. */
+/**
+ * Parses the partitions in a request and resolves them against the metadata. Thread-safe because it has no mutable
+ * state.
+ */
 final class PartitionFields {
     private final ClusterView cluster;
 
@@ -20,7 +23,7 @@ final class PartitionFields {
         this.cluster = cluster;
     }
 
-    /** Those of the field {@code partitions}. */
+    /** Resolves the {@code partitions} field. */
     List<TopicIdPartition> places(JsonFields body, Rights rights) {
         List<TopicIdPartition> places = new ArrayList<>();
         for (JsonFields partition : body.objects("partitions")) {
@@ -30,7 +33,7 @@ final class PartitionFields {
         return places;
     }
 
-    /** Those of the field {@code partitions} by name, be they there or not. */
+    /** Returns the {@code partitions} field by name, whether or not the partitions exist. */
     static List<TopicPartition> names(JsonFields body, Rights rights) {
         List<TopicPartition> names = new ArrayList<>();
         for (JsonFields partition : body.objects("partitions")) {
@@ -46,13 +49,13 @@ final class PartitionFields {
         return new TopicPartition(topic, (int) fields.requiredNumber("partition", 0, Integer.MAX_VALUE));
     }
 
-    /** The one of the fields {@code topic} and {@code partition}. */
+    /** Resolves the {@code topic} and {@code partition} fields. */
     TopicIdPartition place(JsonFields fields, Rights rights) {
         TopicPartition name = name(fields, rights);
         return place(name.topic(), name.partition(), rights);
     }
 
-    /** Refused when there is none. */
+    /** Rejects the request if the partition does not exist. */
     TopicIdPartition place(String name, int partition, Rights rights) {
         TopicRegistration topic = cluster.image()
                 .seenBy(rights.access())

@@ -17,7 +17,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Where consumers are in their partitions, over HTTP: commits, what is committed, and seeks. Confined to the hub's context. */
+/**
+ * Handles the offset requests of HTTP consumers: commit, fetch committed offsets and seek. Confined to the hub's
+ * context.
+ */
 final class PositionHandlers {
     private final ConsumerHub hub;
     private final GroupService groups;
@@ -33,7 +36,7 @@ final class PositionHandlers {
         Consumer consumer = hub.find(request);
         JsonFields body = request.json();
         boolean everything = !body.has("offsets");
-        // Clients of Confluent's proxy name the record that they have worked on, all others the next one.
+        // Confluent clients send the offset of the last processed record, and all others the next offset.
         int behind = request.dialect() == Dialect.CONFLUENT ? 1 : 0;
         List<OffsetCommit.Position> what = new ArrayList<>();
         for (JsonFields offset : body.objects("offsets")) {
@@ -50,7 +53,7 @@ final class PositionHandlers {
         return stored.map(done -> committed(positions, request.dialect()));
     }
 
-    /** Confluent's proxy repeats what it committed. */
+    /** Confluent's REST proxy echoes the committed offsets. */
     private static ApiReply committed(List<OffsetCommit.Position> positions, Dialect dialect) {
         if (dialect != Dialect.CONFLUENT) {
             return ApiReply.noContent();
@@ -64,7 +67,9 @@ final class PositionHandlers {
         return ApiReply.of(200, MediaTypes.KAFKA_V2, offsets.toBuffer());
     }
 
-    /** Partitions stand in the query, or in the body as Confluent's proxy has them; none means all assigned. */
+    /**
+     * The partitions are in the query or, for Confluent clients, in the body. The default is all assigned partitions.
+     */
     Future<ApiReply> committed(ApiRequest request) {
         Consumer consumer = hub.find(request);
         List<TopicIdPartition> asked = new ArrayList<>();

@@ -22,7 +22,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Reads a consumer's partitions from its positions on, and moves these past what is handed over. Owned by the hub's context. */
+/**
+ * Fetches a consumer's partitions from its positions, and advances them past the delivered records. Owned by the hub's
+ * context.
+ */
 final class PositionedReads {
     private static final int FETCH_BYTES_PER_PARTITION = 1 << 20;
 
@@ -31,7 +34,7 @@ final class PositionedReads {
     private final RoutedReads reads;
     private final HttpMemory memory;
     private final RecordReading reading;
-    /** How far the latest read moved each position. */
+    /** How far the last read advanced each position. */
     private List<Move> moves = List.of();
 
     private boolean refused;
@@ -51,12 +54,12 @@ final class PositionedReads {
         this.reads = reads;
     }
 
-    /** Whether a partition could not be read at the latest read. */
+    /** Returns whether the last read failed for any partition. */
     boolean refused() {
         return refused;
     }
 
-    /** Moves the positions back to where they were before the latest read, except those that were moved since. */
+    /** Returns an action that rewinds the positions to before the last read, except those that have changed since. */
     Runnable undo() {
         List<Move> done = moves;
         return () -> done.stream()
@@ -64,7 +67,7 @@ final class PositionedReads {
                 .forEach(move -> positions.move(move.place(), move.from()));
     }
 
-    /** Reads some of the partitions once; waits for records no longer than a turn of the clock. */
+    /** Reads some of the partitions once, waiting at most the clock's fetch wait. */
     Future<RecordArray> read(Set<TopicIdPartition> readable, int maxBytes, PollClock clock) {
         RecordArray records = new RecordArray(settings.format(), maxBytes);
         moves = new ArrayList<>();
@@ -107,7 +110,7 @@ final class PositionedReads {
                 -1);
     }
 
-    /** Takes what was found, unless the partition was lost or its position moved meanwhile. */
+    /** Accepts fetched records unless the partition was revoked or its position changed in the meantime. */
     private void take(TopicIdPartition place, long offset, Outcome<ReadPartition> outcome, RecordArray records) {
         if (!positions.isAt(place, offset)) {
             return;
@@ -116,7 +119,7 @@ final class PositionedReads {
             BatchUnpacking unpacking = new BatchUnpacking(place.topic(), place.partition(), offset, done.value());
             try {
                 unpacking.forEach(record -> records.add(reading.read(record)));
-            } finally { // A record that cannot be given stops its partition there, and no other one.
+            } finally { // A record that cannot be delivered blocks only its own partition.
                 if (unpacking.nextOffset() != offset) {
                     positions.move(place, unpacking.nextOffset());
                     moves.add(new Move(place, offset, unpacking.nextOffset()));
@@ -129,7 +132,7 @@ final class PositionedReads {
             if (problem.code() == ProblemCode.OFFSET_OUT_OF_RANGE) {
                 positions.forget(place);
             } else if (refusal.reason() == Refusal.Reason.RECORDS_UNREADABLE) {
-                throw new RequestRefused(problem); // It would wait for ever.
+                throw new RequestRefused(problem); // The consumer would otherwise wait forever.
             }
         }
     }

@@ -13,11 +13,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Where a consumer is in each of its partitions: how far records were handed over, and what of that its group is told. Owned by the
- * hub's context. Invariant: a position is that of the next record to hand over.
+ * A consumer's position in each partition, and the commits of those positions. Owned by the hub's context. Invariant: a
+ * position is the offset of the next record to deliver.
  *
- * <p>A consumer that commits by itself commits every position that it has, as Kafka's do: also one that it was moved to, or that its
- * policy gave it, so that whoever has the partition next goes on there.
+ * <p>As in Kafka, auto-commit commits every position, including those set by a seek or by the reset policy, so that the
+ * partition's next owner resumes there.
  */
 final class Positions {
     private final String groupId;
@@ -45,30 +45,32 @@ final class Positions {
         return next.isEmpty();
     }
 
-    /** All of them as they are now. */
+    /** Returns a copy of the current positions. */
     Map<TopicIdPartition, Long> copy() {
         return new LinkedHashMap<>(next);
     }
 
-    /** Forgets those in partitions that the consumer lost. */
+    /** Drops the positions of partitions that are no longer assigned. */
     void retain(Set<TopicIdPartition> assigned) {
         next.keySet().retainAll(assigned);
         beginnings.retain(assigned);
     }
 
-    /** Forgets one that is not in the log: the policy says where to go on, even if the group has committed the same. */
+    /**
+     * Drops an out-of-range position. The reset policy then applies, even if the group has committed the same offset.
+     */
     void forget(TopicIdPartition place) {
         next.remove(place);
         beginnings.lost(place);
     }
 
-    /** Whether this is the position still; it was lost or moved otherwise. */
+    /** Returns whether the position is still at this offset, and was neither dropped nor moved. */
     boolean isAt(TopicIdPartition place, long offset) {
         Long position = next.get(place);
         return position != null && position == offset;
     }
 
-    /** Records up to this offset are handed over, or the client wants to go on there. */
+    /** Sets the position after a delivery or a seek. */
     void move(TopicIdPartition place, long offset) {
         next.put(place, offset);
         beginnings.begun(place);
@@ -82,7 +84,7 @@ final class Positions {
         });
     }
 
-    /** Finds positions for partitions that have none. */
+    /** Initializes the positions of partitions that have none. */
     Future<Void> findMissing(Set<TopicIdPartition> assigned) {
         List<TopicIdPartition> missing =
                 assigned.stream().filter(place -> !next.containsKey(place)).toList();
@@ -91,7 +93,7 @@ final class Positions {
         }
         return beginnings.find(missing).map(found -> {
             found.forEach((place, offset) -> {
-                if (!next.containsKey(place)) { // The client may have moved it meanwhile.
+                if (!next.containsKey(place)) { // The client may have called seek in the meantime.
                     move(place, offset);
                 }
             });
@@ -100,8 +102,8 @@ final class Positions {
     }
 
     /**
-     * Takes note of where partitions end that the consumer has got, if that is where it begins, and tells the group; true when
-     * something was found.
+     * If the consumer starts at the end of newly assigned partitions, looks up their end offsets and reports them to
+     * the group. Returns true if any were found.
      */
     Future<Boolean> lookAtEnds(Set<TopicIdPartition> assigned) {
         List<TopicIdPartition> got =
@@ -115,7 +117,7 @@ final class Positions {
         });
     }
 
-    /** Everything that was handed over, and where the consumer begins in partitions that it has not read yet, to be committed. */
+    /** Returns the offsets to commit: all positions, and the initial offsets of partitions not read yet. */
     List<OffsetCommit.Position> all() {
         Map<TopicIdPartition, Long> all = new LinkedHashMap<>(beginnings.ends());
         all.putAll(next);
@@ -129,7 +131,7 @@ final class Positions {
                 place.topicId(), new TopicPartition(place.topic(), place.partition()), offset, -1, metadata);
     }
 
-    /** Commits what was handed over since the last time, if the consumer commits by itself. */
+    /** Commits the progress since the last commit, if auto-commit is enabled. */
     Future<Void> commitIfWanted() {
         return settings.autoCommit() && uncommitted ? commitAll() : Future.succeededFuture();
     }
@@ -137,10 +139,11 @@ final class Positions {
     Future<Void> commitAll() {
         uncommitted = false;
         return commit(all())
-                .onFailure(lost -> uncommitted = true); // A coordinator that moves must not cost a consumer its place.
+                .onFailure(lost ->
+                        uncommitted = true); // A coordinator change must not make the consumer lose its position.
     }
 
-    /** Commits positions that the client chose; where the consumer reads on does not change. */
+    /** Commits client-specified offsets without changing the consumer's positions. */
     Future<Void> commit(List<OffsetCommit.Position> what) {
         if (what.isEmpty()) {
             return Future.succeededFuture();

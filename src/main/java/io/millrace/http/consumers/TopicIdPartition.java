@@ -2,5 +2,5 @@ package io.millrace.http.consumers;
 
 import io.millrace.common.TopicId;
 
-/** A partition by the id of its topic; the name is for people and requests. Immutable. */
+/** A partition identified by topic ID. The topic name is for messages and requests. Immutable. */
 record TopicIdPartition(TopicId topicId, String topic, int partition) {}

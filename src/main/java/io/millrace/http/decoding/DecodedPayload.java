@@ -5,10 +5,11 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A key or a value as it is to be shown. Immutable by convention: nobody moves or writes the buffer.
+ * A record key or value prepared for display. Immutable by convention: the buffer's position and contents are never
+ * changed.
  *
- * @param shown JSON in UTF-8 where a schema describes the bytes; otherwise the bytes themselves
- * @param schema what named it, if anything did
+ * @param shown UTF-8 JSON if a schema describes the bytes; otherwise the raw bytes
+ * @param schema the schema that the payload refers to, if any
  */
 public record DecodedPayload(@Nullable ByteBuffer shown, Optional<SchemaNote> schema) {
     /** Whether the bytes name a schema that is missing, not visible to the reader, or does not match them. What is shown then has no reliable field names. */
@@ -16,7 +17,7 @@ public record DecodedPayload(@Nullable ByteBuffer shown, Optional<SchemaNote> sc
         return schema.isPresent() && !isDecoded();
     }
 
-    /** Whether a schema says what the bytes are. */
+    /** Returns whether the bytes were decoded with a schema. */
     public boolean isDecoded() {
         return schema.isPresent() && schema.get().problem().isEmpty();
     }

@@ -8,8 +8,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A record whose key and value are JSON where schemas describe them, so that filters and views need not know of schemas. Each is decoded
- * when it is asked for, once. Confined like the record.
+ * A record whose key and value are decoded to JSON if they have a schema, so that filters and views need not handle
+ * schemas. Each is decoded lazily and at most once. Confined like the underlying record.
  */
 public final class DecodedRecord implements CandidateRecord {
     private final CandidateRecord original;
@@ -18,14 +18,14 @@ public final class DecodedRecord implements CandidateRecord {
     private @Nullable DecodedPayload key;
     private @Nullable DecodedPayload value;
 
-    /** Shows the bytes where a schema was not fetched before. */
+    /** Falls back to the raw bytes if a schema has not been fetched. */
     public DecodedRecord(CandidateRecord original, PayloadDecoding decoding) {
         this.original = original;
         this.decoding = decoding;
         this.headers = original.headers();
     }
 
-    /** The record, unless a schema has to be fetched first: then it throws {@link SchemaNeeded}. */
+    /** Returns the decoded record, or throws {@link SchemaNeeded} if a schema must be fetched first. */
     public static DecodedRecord orSchemaNeeded(CandidateRecord original, PayloadDecoding decoding) {
         decoding.missing(original.key(), original.value(), original.headers())
                 .findFirst()
@@ -35,7 +35,7 @@ public final class DecodedRecord implements CandidateRecord {
         return new DecodedRecord(original, decoding);
     }
 
-    /** The record with its own bytes. */
+    /** Returns the undecoded record. */
     public CandidateRecord original() {
         return original;
     }

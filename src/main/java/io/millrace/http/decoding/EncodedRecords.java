@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Records as they are to be written. Immutable.
+ * Serialized records, ready to be produced. Immutable.
  *
- * @param keySchema id of the schema that keys were encoded by, if one was
- * @param valueSchema likewise of values
+ * @param keySchema the ID of the schema used for the keys, if any
+ * @param valueSchema the ID of the schema used for the values, if any
  */
 public record EncodedRecords(List<IncomingRecord> records, Optional<Integer> keySchema, Optional<Integer> valueSchema) {
     public EncodedRecords {

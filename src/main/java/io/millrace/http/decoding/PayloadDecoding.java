@@ -23,14 +23,17 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decodes keys and values for one reader, who first fetches the schemas that are not at hand. Confined to its reader, who may change the
- * thread between two calls.
+ * Decodes keys and values for one reader, which must first fetch any missing schemas. Confined to that reader, which
+ * may switch threads between calls.
  */
 public final class PayloadDecoding {
-    /** Schemas that one reader remembers the answer for. */
+    /** The maximum number of schema lookups cached per reader. */
     private static final int MAX_ASKED = 1_000;
 
-    /** Schemas that are fetched for a few records; of bytes that only look like it there could be one in each. */
+    /**
+     * The maximum number of schemas fetched at once. Payloads that only appear to have a schema ID could each name a
+     * different one.
+     */
     private static final int MAX_FETCHED = 200;
 
     private final SchemaLookup schemas;
@@ -45,21 +48,21 @@ public final class PayloadDecoding {
         }
     };
 
-    /** What came of a question: the schema, or why there is none. */
+    /** A lookup result: the schema, or the reason why there is none. */
     private record Answer(Optional<ParsedSchema> schema, String problem) {}
 
     public PayloadDecoding(SchemaLookup schemas, JsonForm form) {
         this(schemas, form, TopicSchemas.NONE);
     }
 
-    /** For records of a topic that has schemas for what names none. */
+    /** Creates a decoder with the topic's default schemas, for payloads that name none. */
     public PayloadDecoding(SchemaLookup schemas, JsonForm form, TopicSchemas ofTopic) {
         this.schemas = schemas;
         this.form = form;
         this.ofTopic = ofTopic;
     }
 
-    /** The schema to {@linkplain #fetch fetch} before this payload is decoded; empty when nothing is missing. */
+    /** Returns the schema to {@linkplain #fetch fetch} before decoding this payload, or empty if none is missing. */
     public Optional<SchemaTag> missing(@Nullable ByteBuffer payload, List<RecordHeader> headers, String header) {
         return framed(payload, headers, header)
                 .map(FramedPayload::tag)
@@ -72,18 +75,18 @@ public final class PayloadDecoding {
                 });
     }
 
-    /** The schemas to fetch before a record is decoded. */
+    /** Returns the schemas to fetch before decoding a record. */
     Stream<SchemaTag> missing(@Nullable ByteBuffer key, @Nullable ByteBuffer value, List<RecordHeader> headers) {
         return Stream.of(missing(key, headers, WireFormat.KEY_HEADER), missing(value, headers, WireFormat.VALUE_HEADER))
                 .flatMap(Optional::stream);
     }
 
-    /** Fetches what these records need, but no more than {@value #MAX_FETCHED} schemas. */
+    /** Fetches the schemas that these records need, at most {@value #MAX_FETCHED}. */
     public Future<Void> fetchFor(List<? extends CandidateRecord> records) {
         return fetch(records.stream().flatMap(record -> missing(record.key(), record.value(), record.headers())));
     }
 
-    /** Fetches one schema after the other, but no more than {@value #MAX_FETCHED}. */
+    /** Fetches schemas sequentially, at most {@value #MAX_FETCHED}. */
     Future<Void> fetch(Stream<SchemaTag> tags) {
         Future<Void> fetched = Future.succeededFuture();
         for (SchemaTag tag : tags.distinct().limit(MAX_FETCHED).toList()) {
@@ -92,7 +95,7 @@ public final class PayloadDecoding {
         return fetched;
     }
 
-    /** Asks for a schema; it never fails, but may find out that there is none. */
+    /** Fetches a schema. Never fails, but may record that the schema is unavailable. */
     public Future<Void> fetch(SchemaTag tag) {
         Future<Optional<ParsedSchema>> found = tag instanceof SchemaTag.Id named
                 ? schemas.find(named.id())
@@ -106,7 +109,7 @@ public final class PayloadDecoding {
                 });
     }
 
-    /** The payload as its schema describes it, and as it is where nothing does. */
+    /** Decodes a payload with its schema, or returns it unchanged if it has none. */
     public DecodedPayload decode(@Nullable ByteBuffer payload, List<RecordHeader> headers, String header) {
         Optional<FramedPayload> framed = framed(payload, headers, header);
         Answer answer = framed.map(FramedPayload::tag).map(answers::get).orElse(null);

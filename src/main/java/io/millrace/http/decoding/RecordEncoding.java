@@ -25,16 +25,16 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes bytes of the JSON that clients send for topics with schemas. Without a schema in the request it is the latest one of
- * {@code TOPIC-key} and {@code TOPIC-value}; a schema in text is registered there first. Keys without any schema are plain text, as most
- * producers have them. Thread-safe because it has no mutable state.
+ * Serializes the JSON that clients send for topics with schemas. If the request names no schema, the latest version of
+ * {@code TOPIC-key} or {@code TOPIC-value} is used. An inline schema is first registered under that subject. Keys
+ * without a schema are plain text, as with most producers. Thread-safe because it has no mutable state.
  */
 public final class RecordEncoding {
     private final SchemaLookup schemas;
     private final SchemaRegistrar registrar;
     private final WorkerExecutor workers;
 
-    /** Registers a schema and gives its id; it fails with what the registry says. */
+    /** Registers a schema and returns its ID, or fails with the registry's error. */
     @FunctionalInterface
     public interface SchemaRegistrar {
         Future<Integer> register(String subject, SchemaType type, String text);
@@ -46,14 +46,14 @@ public final class RecordEncoding {
         this.workers = workers;
     }
 
-    /** The same with those schemas that somebody may see. */
+    /** Returns a copy that is restricted to the schemas visible to a caller. */
     public RecordEncoding with(UnaryOperator<SchemaLookup> seen) {
         return new RecordEncoding(seen.apply(schemas), registrar, workers);
     }
 
     private record Chosen(int id, ParsedSchema schema) {}
 
-    /** The records as the topic has them; those of formats without schemas stay as they are. */
+    /** Serializes records for a topic. Records in formats without schemas are returned unchanged. */
     public Future<EncodedRecords> encode(
             String topic, EmbeddedFormat format, SchemaFields fields, List<IncomingRecord> records) {
         if (!format.hasSchema()) {

@@ -22,7 +22,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Makes of records what the format of a reader wants: JSON, where that format has schemas. Confined to its reader. */
+/** Converts records to a reader's format, decoding them to JSON if the format uses schemas. Confined to its reader. */
 public final class RecordReading {
     private final boolean hasSchemas;
     private final PayloadDecoding payloads;
@@ -32,7 +32,7 @@ public final class RecordReading {
         this.payloads = new PayloadDecoding(schemas, JsonForm.TYPED);
     }
 
-    /** The record to write; it throws {@link SchemaNeeded} when a schema is not at hand. */
+    /** Returns the converted record, or throws {@link SchemaNeeded} if a schema must be fetched first. */
     public OutgoingRecord read(OutgoingRecord record) {
         return hasSchemas
                 ? new OutgoingRecord(
@@ -64,7 +64,10 @@ public final class RecordReading {
         return decoded.schema().isEmpty() ? plain(payload) : decoded.shown();
     }
 
-    /** Without a schema, as most keys are, a text is a string and an integer a number; the rest stays as it is. */
+    /**
+     * Converts a payload without a schema, as most keys are. Text becomes a string, an integer becomes a number, and
+     * anything else is unchanged.
+     */
     private static @Nullable ByteBuffer plain(@Nullable ByteBuffer payload) {
         PayloadFormat format = PayloadFormat.of(payload);
         String text = switch (format) {
@@ -75,7 +78,7 @@ public final class RecordReading {
         return text.isEmpty() ? payload : ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Does something that reads records, and does it again with each schema that was missing. */
+    /** Runs a read, and retries it after fetching each missing schema. */
     public <T> Future<T> withSchemas(Supplier<Future<T>> attempt) {
         return attempt.get()
                 .recover(failure -> failure instanceof SchemaNeeded needed
@@ -83,12 +86,12 @@ public final class RecordReading {
                         : Future.failedFuture(failure));
     }
 
-    /** The schemas that are to be {@linkplain #fetch(Collection) fetched} for a record. */
+    /** Returns the schemas that must be {@linkplain #fetch(Collection) fetched} for a record. */
     public Stream<SchemaTag> missing(OutgoingRecord record) {
         return hasSchemas ? payloads.missing(record.key(), record.value(), record.headers()) : Stream.empty();
     }
 
-    /** Fetches schemas; where there are very many, the others come with the next call. */
+    /** Fetches schemas. If there are too many, the rest are left for the next call. */
     public Future<Void> fetch(Collection<SchemaTag> tags) {
         return payloads.fetch(tags.stream());
     }

@@ -9,18 +9,18 @@ import io.millrace.http.RequestRefused;
 import java.io.IOException;
 import java.util.Optional;
 
-/** The schemas that a client names beside its records, as clients of Confluent's REST proxy do. Immutable. */
+/** The key and value schemas of a produce request, as clients of Confluent's REST proxy send them. Immutable. */
 public record SchemaFields(Choice key, Choice value) {
     public static final SchemaFields NONE = new SchemaFields(Choice.NONE, Choice.NONE);
 
     private static final JsonFactory JSON = new JsonFactory();
 
-    /** A schema by its id or by its text; with neither, the latest one of the subject is meant. */
+    /** A schema given by ID or inline. If both are empty, the subject's latest version is used. */
     record Choice(Optional<Integer> id, Optional<String> text) {
         static final Choice NONE = new Choice(Optional.empty(), Optional.empty());
     }
 
-    /** Reads the fields of a body that has records, too. */
+    /** Parses the schema fields of a body that also contains records. */
     public static SchemaFields read(byte[] body) {
         Choice key = Choice.NONE;
         Choice value = Choice.NONE;

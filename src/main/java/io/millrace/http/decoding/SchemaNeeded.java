@@ -2,7 +2,7 @@ package io.millrace.http.decoding;
 
 import io.millrace.schema.SchemaTag;
 
-/** Says that a record cannot be looked at before its schema is here. It leads from the record to whoever fetches the schema. */
+/** Signals that a record cannot be decoded until its schema is fetched. Caught by the code that fetches schemas. */
 public final class SchemaNeeded extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

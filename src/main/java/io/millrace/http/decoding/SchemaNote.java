@@ -9,13 +9,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What is known of the schema that a key or a value was written with. Immutable.
+ * Describes the writer schema of a key or value. Immutable.
  *
- * @param schema empty when there is none of this id
- * @param problem why the bytes are not shown as the schema describes them, if they are not
+ * @param schema empty if no schema has this ID
+ * @param problem the reason why the payload was not decoded, if it was not
  */
 public record SchemaNote(SchemaTag tag, Optional<ParsedSchema> schema, Optional<String> problem) {
-    /** What is told of it, by name. */
+    /** Returns the fields to report, by name. */
     public Map<String, Object> fields() {
         Map<String, Object> fields = new LinkedHashMap<>();
         if (tag instanceof SchemaTag.Id named) {
@@ -31,7 +31,7 @@ public record SchemaNote(SchemaTag tag, Optional<ParsedSchema> schema, Optional<
         return fields;
     }
 
-    /** Writes it as one object. */
+    /** Writes the fields as one JSON object. */
     public void write(JsonGenerator json) throws IOException {
         json.writeStartObject();
         for (Map.Entry<String, Object> field : fields().entrySet()) {

@@ -10,16 +10,16 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Schemas of a topic whose keys or values name none themselves, because their producers know no registry: the newest versions of the
- * subjects that its settings name. Immutable.
+ * A topic's default schemas, for keys and values whose producers do not use a registry. They are the latest versions of
+ * the subjects named in the topic's config. Immutable.
  */
 public record TopicSchemas(Optional<SchemaTag> key, Optional<SchemaTag> value) {
     public static final TopicSchemas NONE = new TopicSchemas(Optional.empty(), Optional.empty());
 
     /**
-     * Those that the settings of a topic name; a subject that is not there stands for none.
+     * Looks up the schemas named in a topic's config. A subject that does not exist is ignored.
      *
-     * @param settings of the topic itself
+     * @param settings the topic's own configs
      */
     public static Future<TopicSchemas> of(SchemaLookup schemas, Map<String, String> settings) {
         Future<Optional<SchemaTag>> key = newest(schemas, settings.getOrDefault("key.schema.subject", ""));
@@ -33,7 +33,7 @@ public record TopicSchemas(Optional<SchemaTag> key, Optional<SchemaTag> value) {
                 : schemas.latest(subject).map(found -> found.map(latest -> new SchemaTag.Id(latest.id())));
     }
 
-    /** A payload that names no schema, as if it named that of the topic; empty where the topic has none. */
+    /** Frames a payload that names no schema with the topic's default schema. Empty if the topic has none. */
     Optional<FramedPayload> frame(ByteBuffer payload, String header) {
         return (header.equals(WireFormat.KEY_HEADER) ? key : value).map(tag -> WireFormat.whole(tag, payload));
     }

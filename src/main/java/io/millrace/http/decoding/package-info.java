@@ -1,6 +1,6 @@
 /**
- * Keys and values of records between JSON and the bytes that their schemas describe, for everybody who shows or takes records over HTTP.
- * May use common, filter, http, http.records, record, schema, schema.format and service.schema.
+ * Converts record keys and values between JSON and their schema-encoded bytes, for all HTTP code that returns or
+ * accepts records. May use common, filter, http, http.records, record, schema, schema.format and service.schema.
  */
 @NullMarked
 package io.millrace.http.decoding;

@@ -24,8 +24,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What the broker watches of groups: {@code GET /admin/groups/{group}/watch} now, and {@code lag-history} as it went; answered by the
- * coordinator whichever node is asked. Times are in milliseconds; what is not known is null. Thread-safe because it has no state of its own.
+ * Serves group monitoring data: the current state at {@code GET /admin/groups/{group}/watch} and the history at {@code
+ * lag-history}. Requests are forwarded to the group coordinator. Times are in milliseconds, and unknown values are
+ * null. Thread-safe because it has no state of its own.
  */
 public final class GroupWatchResource {
     private static final int TIMEOUT_MS = 10_000;
@@ -75,7 +76,10 @@ public final class GroupWatchResource {
                 .map(course -> ApiReply.json(json(course).put("group", group)));
     }
 
-    /** Fails when there is no such group: one that was not watched yet has no history either. */
+    /**
+     * Fails if the group does not exist. A missing history does not prove that, because the group may not have been
+     * checked yet.
+     */
     private Future<Void> known(String group) {
         return insight.lag(group).map(Problems::valueOf).mapEmpty();
     }
@@ -123,7 +127,7 @@ public final class GroupWatchResource {
                 .put("partitions", partitions);
     }
 
-    /** Why the group is as it is now, if nobody asked for that. */
+    /** Returns the cause of the group's current state, if that state was not intended. */
     private static Optional<String> lastTrouble(List<Rebalance> rebalances) {
         return rebalances.isEmpty()
                 ? Optional.empty()

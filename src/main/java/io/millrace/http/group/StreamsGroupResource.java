@@ -31,14 +31,14 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * {@code GET /admin/groups/{group}/streams}: a Kafka Streams application whose tasks the broker hands out: its topology, which instance
- * has which task, how far copies of states are behind, and why tasks moved. Answered by the coordinator whichever node is asked.
- * Thread-safe because it has no state of its own.
+ * Serves {@code GET /admin/groups/{group}/streams} for a Kafka Streams application whose tasks the broker assigns: its
+ * topology, task assignment, state store lag, and the reasons for task moves. Requests are forwarded to the group
+ * coordinator. Thread-safe because it has no state of its own.
  */
 public final class StreamsGroupResource {
     private static final int TIMEOUT_MS = 10_000;
 
-    /** What a member says that has not asked yet where a changelog ends. */
+    /** Reported by a member that has not yet looked up a changelog's end offset. */
     private static final long UNKNOWN_END = Long.MAX_VALUE;
 
     private final GroupService groups;
@@ -105,7 +105,7 @@ public final class StreamsGroupResource {
                 .put("moves", moves);
     }
 
-    /** The most that anybody has said of each task. */
+    /** Returns the highest end offset that any member reported for each task. */
     private static Map<TaskId, Long> latestEnds(StreamsGroupDescribe.Reply group) {
         Map<TaskId, Long> latest = new HashMap<>();
         group.members()
@@ -161,7 +161,7 @@ public final class StreamsGroupResource {
                 .put("why", move.why());
     }
 
-    /** Without topics that the caller may not see. */
+    /** Omits topics that the caller may not see. */
     private static JsonObject json(StreamsTopology topology, Rights rights) {
         JsonArray parts = new JsonArray();
         for (Subtopology part : topology.subtopologies()) {

@@ -1,5 +1,6 @@
 /**
- * HTTP resources about groups that are watched. May depend on http, http.cluster, service, values of coordinator.group, security.access, and common.
+ * HTTP resources for group monitoring. May depend on http, http.cluster, service, values of coordinator.group,
+ * security.access, and common.
  */
 @NullMarked
 package io.millrace.http.group;

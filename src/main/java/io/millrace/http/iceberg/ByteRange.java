@@ -5,11 +5,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** A part of a file, as the header {@code Range} asks for it. Immutable. */
+/** The byte range of a file that a {@code Range} header requests. Immutable. */
 record ByteRange(long fromInclusive, long toExclusive) {
     private static final Pattern HEADER = Pattern.compile("bytes=(\\d{0,18})-(\\d{0,18})");
 
-    /** The whole file where nothing, or nothing that can be read, is asked for; empty where the file has nothing there. */
+    /** Returns the whole file if the header is missing or malformed, and empty if the range is unsatisfiable. */
     static Optional<ByteRange> of(@Nullable String header, long sizeBytes) {
         Matcher matcher = HEADER.matcher(header == null ? "" : header);
         if (!matcher.matches()

@@ -26,8 +26,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The REST catalog of Apache Iceberg for readers, with a table for each topic that is to be one, see {@link TableNames}. Loading a table first brings into it
- * what was acknowledged before. Any node answers; the coordinator of a table does the work.
+ * A read-only Apache Iceberg REST catalog with one table per table-enabled topic; see {@link TableNames}. Loading a
+ * table first brings it up to date with the records acknowledged so far. Any broker accepts requests, and the table's
+ * coordinator does the work.
  */
 public final class CatalogResource {
     private static final String TABLE = "/iceberg/v1/namespaces/{namespace}/tables/{table}";
@@ -37,10 +38,13 @@ public final class CatalogResource {
     private static final String LOAD_REJECTED = "iceberg-rejected-table";
     private static final String RENEW_REJECTED = "iceberg-rejected-key";
     private static final String LIST = "iceberg-tables";
-    /** Above the longest that a topic may have its readers wait. */
+    /** Longer than the maximum time that a topic can make its readers wait. */
     private static final long TIMEOUT_MS = 70_000;
 
-    /** Clients ask for nothing else then. Those who want to write may ask, and are told why they cannot: else they only say that they may not. */
+    /**
+     * Clients call only the listed endpoints. Write endpoints are listed so that writers get an explanation instead of
+     * a generic client-side error.
+     */
     private static final List<String> ENDPOINTS = List.of(
             "GET /v1/{prefix}/namespaces",
             "GET /v1/{prefix}/namespaces/{namespace}",
@@ -65,7 +69,9 @@ public final class CatalogResource {
     private final Answerers load;
     private final Answerers renew;
 
-    /** Who answers for a table, and for what did not fit into it; both find the topic's name in the path. */
+    /**
+     * The handlers for a topic's table and for its table of rejected records. Both take the topic name from the path.
+     */
     private record Answerers(ApiHandler rows, ApiHandler rejected) {}
 
     public CatalogResource(
@@ -233,7 +239,7 @@ public final class CatalogResource {
         return table;
     }
 
-    /** Rows of a deleted topic must not pass for those of the one that has its name now. */
+    /** Rows of a deleted topic must not be served for a new topic with the same name. */
     private void requireLiving(String name, TopicTable table) {
         if (names.isWanted(name)
                 && cluster.image()

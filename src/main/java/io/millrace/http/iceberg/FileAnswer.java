@@ -16,7 +16,10 @@ import io.vertx.core.http.HttpServerResponse;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 
-/** One answer with a file or a range of it: a part is in memory at a time, and the next one waits for the client. Owned by its event loop. */
+/**
+ * Streams a file or a byte range as a response. One chunk is in memory at a time, and the next is read once the client
+ * has taken it. Owned by its event loop.
+ */
 final class FileAnswer {
     private static final int PARTIAL = 206;
     private static final int NOT_SATISFIABLE = 416;
@@ -36,7 +39,7 @@ final class FileAnswer {
         this.source = source;
     }
 
-    /** Fails while nothing was sent yet. */
+    /** Fails only if nothing has been sent yet. */
     Future<Void> send() {
         memory.requireTaken(DataFiles.MAX_PART_BYTES);
         response.exceptionHandler(gone -> sent.tryFail(gone)).closeHandler(gone -> sent.tryComplete());
@@ -92,7 +95,7 @@ final class FileAnswer {
                 return;
             }
             if (read.failed() || !read.result().bytes().hasRemaining()) {
-                response.reset(); // The length was promised already: the client sees that the rest is missing.
+                response.reset(); // Content-Length was already sent, so the client detects the truncation.
                 sent.tryComplete();
                 return;
             }

@@ -11,7 +11,7 @@ import io.vertx.core.http.HttpServerResponse;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What is said where a file cannot be had. Stateless. */
+/** The errors for table files that cannot be served. Stateless. */
 final class FileErrors {
     private static final Logger log = LoggerFactory.getLogger(FileErrors.class);
 

@@ -18,8 +18,9 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Makes keys for the files of tables: a name that says which table it opens, for whom and until when, and a secret that only follows from it for who knows
- * what the nodes share. So every node knows every key without having seen it. Immutable.
+ * Derives access keys for table files. A key's ID encodes the table, the holder and the expiry, and its secret is
+ * derived from the ID and the shared cluster secret. Any broker can therefore verify any key without storing it.
+ * Immutable.
  */
 final class FileKeys {
     private static final Pattern NAME = Pattern.compile("([0-9a-f]{32})x([0-9a-f]{1,12})x([A-Za-z0-9_.-]+)");
@@ -27,15 +28,15 @@ final class FileKeys {
 
     private final String shared;
 
-    /** @param shared text that only the nodes know */
+    /** @param shared a secret known only to the brokers */
     FileKeys(String shared) {
         this.shared = shared;
     }
 
-    /** A key that S3 clients are given. */
+    /** An access key issued to S3 clients. */
     record FileKey(String name, String secret, long untilMs) {}
 
-    /** What a key is for. */
+    /** The scope of a key. */
     record Use(String topic, String table, Caller holder) {}
 
     FileKey make(Use use, long untilMs) {
@@ -43,14 +44,14 @@ final class FileKeys {
         return new FileKey(name, secret(name, use.topic()), untilMs);
     }
 
-    /** The user and the groups, each so that nothing in a name can be taken for what stands in between. */
+    /** Encodes the user and groups so that no character of a name can be mistaken for a separator. */
     private static String text(Caller holder) {
         return Stream.concat(Stream.of(holder.principal()), holder.groups().stream())
                 .map(name -> Base64.getUrlEncoder().withoutPadding().encodeToString(name.getBytes(UTF_8)))
                 .collect(Collectors.joining("."));
     }
 
-    /** Who holds a key by its name, if it opens a table and its time is not over; else why not. */
+    /** Returns the holder of a key if it is valid for the table and has not expired, and otherwise the reason. */
     Verdict check(String name, String topic, String table, String host, long nowMs) {
         Matcher matcher = NAME.matcher(name);
         if (!matcher.matches() || !matcher.group(1).equals(table.replace("-", ""))) {
@@ -75,10 +76,10 @@ final class FileKeys {
     }
 
     /**
-     * What a name says.
+     * The result of checking a key ID.
      *
-     * @param holder whose key it is, if who uses it knows the secret
-     * @param text the secret, or why the key is of no use
+     * @param holder the key's holder, provided that the client knows the secret
+     * @param text the secret, or the reason why the key is invalid
      */
     record Verdict(Optional<Caller> holder, String text) {
         static Verdict refused(String why) {

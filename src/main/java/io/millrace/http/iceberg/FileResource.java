@@ -25,14 +25,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Serves the files of tables as a store with S3's protocol would, to who has a key of that table: GET, HEAD and ranges. Any node answers; data files
- * come from the node that has them, and what describes them from the table's coordinator.
+ * Serves table files over the S3 protocol (GET, HEAD and ranges) to clients with a key for the table. Any broker
+ * accepts requests. Data files come from the broker that has them, and metadata files from the table's coordinator.
  */
 public final class FileResource {
     private static final String PATH = "/iceberg/files/{topic}/{table}/{folder}/{file}";
     private static final String METADATA = "iceberg-metadata";
     private static final long TIMEOUT_MS = 10_000;
-    /** Some clients say what they ask for once more; it changes nothing. */
+    /** A parameter in which some clients repeat the operation name. It is ignored. */
     private static final String OPERATION = "x-id";
 
     private final Tables tables;
@@ -90,7 +90,7 @@ public final class FileResource {
         };
     }
 
-    /** The coordinator may be another node, which learns the caller from these. */
+    /** Returns the headers that identify the caller to the coordinator, which may be another broker. */
     private static Map<String, String> callerHeaders(Rights holder) {
         Map<String, String> headers = new HashMap<>();
         CallerHeaders.write(holder.caller(), headers);

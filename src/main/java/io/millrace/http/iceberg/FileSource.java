@@ -5,13 +5,13 @@ import io.millrace.tables.FilePart;
 import io.vertx.core.Future;
 import java.nio.ByteBuffer;
 
-/** Where the bytes of a file come from, a part at a time. */
+/** A source of a file's bytes, read in chunks. */
 @FunctionalInterface
 interface FileSource {
-    /** Bytes from a position on, at most so many. */
+    /** Reads at most {@code maxBytes}, starting at a position. */
     Future<Outcome<FilePart>> read(long position, int maxBytes);
 
-    /** What is in memory. */
+    /** Returns a source backed by a buffer. */
     static FileSource of(ByteBuffer bytes) {
         return (position, maxBytes) -> {
             int from = (int) Math.min(position, bytes.limit());

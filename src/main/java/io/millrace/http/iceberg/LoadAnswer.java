@@ -10,21 +10,22 @@ import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 
-/** What engines are told of a table and its files, in Iceberg's words. Stateless. */
+/** Builds the Iceberg responses that describe a table and give access to its files. Stateless. */
 final class LoadAnswer {
-    /** Says nothing that the key does not: Trino takes no key without one. */
+    /** A placeholder session token, because Trino rejects credentials without one. */
     private static final String SESSION = "millrace";
 
     private LoadAnswer() {}
 
     /**
-     * The answer to who loads a table; clients take the address of the store and the key for it from here.
+     * Returns the load-table response, which gives clients the S3 endpoint and an access key.
      *
-     * @param renewal where they get another key, below the address of the catalog
+     * @param renewal the path for refreshing the key, relative to the catalog URL
      */
     static ApiReply of(ApiRequest request, LoadedTable table, FileKey key, String renewal) {
         JsonObject config = key(key).put(
-                        "s3.endpoint", BaseUri.origin(request) + "/") // Without the slash, ClickHouse finds no file.
+                        "s3.endpoint",
+                        BaseUri.origin(request) + "/") // ClickHouse finds no files without the trailing slash.
                 .put("s3.path-style-access", "true")
                 .put("s3.region", "us-east-1")
                 .put("client.region", "us-east-1")
@@ -39,7 +40,7 @@ final class LoadAnswer {
         return ApiReply.of(200, ApiReply.JSON, body);
     }
 
-    /** The answer to who has read for so long that the first key is about to end. */
+    /** Returns the response for a client that refreshes an expiring key. */
     static ApiReply of(FileKey key, String location) {
         return ApiReply.json(new JsonObject()
                 .put(

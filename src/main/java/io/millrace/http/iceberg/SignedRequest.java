@@ -13,11 +13,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * A request as clients of S3 sign it (AWS Signature Version 4, in the header). Immutable.
+ * An S3 request signed with AWS Signature Version 4 in the header. Immutable.
  *
- * @param keyId name of the key
- * @param scope date, region, service and what it always ends with
- * @param headers names of those that are signed, with semicolons between them
+ * @param keyId the access key ID
+ * @param scope the credential scope: date, region, service and the fixed terminator
+ * @param headers the semicolon-separated names of the signed headers
  */
 record SignedRequest(HttpServerRequest request, String keyId, String scope, String headers, String signature) {
     private static final Pattern HEADER = Pattern.compile("AWS4-HMAC-SHA256\\s+Credential=([^/,\\s]+)/([^,\\s]+),\\s*"
@@ -32,7 +32,7 @@ record SignedRequest(HttpServerRequest request, String keyId, String scope, Stri
                 : Optional.empty();
     }
 
-    /** Whether who signed it knows the secret of the key. */
+    /** Returns whether the request was signed with this secret. */
     boolean isSignedWith(String secret) {
         byte[] key = ("AWS4" + secret).getBytes(UTF_8);
         for (String part : scope.split("/", -1)) {
@@ -51,7 +51,7 @@ record SignedRequest(HttpServerRequest request, String keyId, String scope, Stri
                 "\n", request.method().name(), request.path(), query(), lines, headers, header("x-amz-content-sha256"));
     }
 
-    /** By name; a parameter without a value is signed with an empty one. */
+    /** Returns the canonical query, sorted by name. A parameter without a value is signed with an empty one. */
     private String query() {
         String query = request.query();
         return query == null || query.isEmpty()
@@ -64,7 +64,7 @@ record SignedRequest(HttpServerRequest request, String keyId, String scope, Stri
 
     private String header(String name) {
         if (name.equals("host") && !request.headers().contains(name)) {
-            return String.valueOf(request.authority()); // HTTP/2 has another place for it.
+            return String.valueOf(request.authority()); // HTTP/2 sends the host in a pseudo-header.
         }
         return String.join(",", request.headers().getAll(name));
     }

@@ -21,8 +21,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Gives out keys for the files of tables, and looks at those that come back. A key is that of one user, and worth as much as the right of that user to
- * read the topic. Thread-safe because it has no state of its own.
+ * Issues and verifies access keys for table files. A key belongs to one user and is valid only while that user may read
+ * the topic. Thread-safe because it has no state of its own.
  */
 public final class TableKeys {
     private static final long LIFE_MS = 3_600_000;
@@ -33,8 +33,8 @@ public final class TableKeys {
     private final Clock clock;
 
     /**
-     * @param secret text that only the nodes know
-     * @param doubt why users and rules may be others than this node knows; empty as a rule
+     * @param secret a secret known only to the brokers
+     * @param doubt the reason why this broker's credentials and ACLs may be stale; normally empty
      */
     public TableKeys(
             Supplier<Future<String>> secret, AccessControl control, Supplier<Optional<Refusal>> doubt, Clock clock) {
@@ -45,9 +45,9 @@ public final class TableKeys {
     }
 
     /**
-     * For a user who may read the table now.
+     * Issues a key to a user who may currently read the table.
      *
-     * @param seesSchemas whether some permissions cover the schemas of the table
+     * @param seesSchemas whether the given permissions cover the table's schemas
      */
     Future<FileKey> make(String topic, String table, Caller who, Function<Rights, Future<Boolean>> seesSchemas) {
         return holder(who, reading(topic), seesSchemas)
@@ -56,7 +56,9 @@ public final class TableKeys {
                                 .make(new FileKeys.Use(topic, table, holder), clock.nowMs() + LIFE_MS)));
     }
 
-    /** With the one group that gives the permissions, if one does: the name of a key goes with every request. */
+    /**
+     * Keeps only the one group that grants the permissions, if one does, because the key ID is sent with every request.
+     */
     private Future<Caller> holder(Caller who, Right right, Function<Rights, Future<Boolean>> seesSchemas) {
         Caller narrowed = Stream.concat(
                         Stream.of(Set.<String>of()), who.groups().stream().map(Set::of))
@@ -71,7 +73,7 @@ public final class TableKeys {
         return Right.onTopic(Operation.READ, topic);
     }
 
-    /** Returns the permissions of the key's holder. Fails if the request has no key that opens the table now. */
+    /** Returns the permissions of the key's holder. Fails if the request has no currently valid key for the table. */
     Future<Rights> require(HttpServerRequest request, String topic, String table) {
         return secret.get().map(shared -> {
             SignedRequest signed = SignedRequest.of(request)

@@ -18,13 +18,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The names under which a catalog shows the tables of topics. Records that did not fit have a namespace of their own, where no topic can be in their way; beside
- * the topics they are there as well, unless a topic has taken that name. Thread-safe because it has no state of its own.
+ * Maps catalog names to the tables of topics. Tables of rejected records have their own namespace, where they cannot
+ * collide with a topic. They also appear alongside the topics unless a topic has that name. Thread-safe because it has
+ * no state of its own.
  */
 final class TableNames {
-    /** All topics that are tables. */
+    /** The namespace of all table-enabled topics. */
     static final String TOPICS = "topics";
-    /** By the same names, what did not fit into those. */
+    /** The namespace of their rejected records, under the same names. */
     static final String REJECTED = "rejected";
 
     static final List<String> NAMESPACES = List.of(TOPICS, REJECTED);
@@ -48,21 +49,21 @@ final class TableNames {
             "position_deletes",
             "changes");
 
-    /** What clients put between the levels of a namespace. */
+    /** The separator of namespace levels. */
     private static final char LEVEL = '\u001F';
 
     private final ClusterView cluster;
     private final EveryNode nodes;
     private final String list;
 
-    /** @param list name of the question to every node for its tables, as {@link #of(TopicTable)} has them */
+    /** @param list the name of the request that lists each broker's tables, in the form of {@link #of(TopicTable)} */
     TableNames(ClusterView cluster, EveryNode nodes, String list) {
         this.cluster = cluster;
         this.nodes = nodes;
         this.list = list;
     }
 
-    /** What a name stands for. */
+    /** A resolved table name. */
     record Meant(String topic, boolean isRejected) {
         String path() {
             return "v1/namespaces/" + (isRejected ? REJECTED : TOPICS) + "/tables/" + topic;
@@ -80,7 +81,7 @@ final class TableNames {
         return name;
     }
 
-    /** Both tables of a topic; the second one is there for readers once it has something. */
+    /** Returns both tables of a topic. The table of rejected records is visible once it has rows. */
     static Stream<JsonObject> of(TopicTable table) {
         String topic = table.head().name();
         JsonObject rows = new JsonObject().put("topic", topic).put("name", topic);
@@ -89,14 +90,14 @@ final class TableNames {
                 : Stream.of(rows, new JsonObject().put("topic", topic).put("name", topic + TopicTable.REJECTED));
     }
 
-    /** The table that a request names. */
+    /** Resolves the table named in a request. */
     Future<Meant> meant(ApiRequest request) {
         Optional<Meant> dotted = dotted(request);
         if (dotted.isPresent()) {
             return Future.succeededFuture(dotted.get());
         }
-        // Clients look for orders.snapshots as a table in a namespace first, and go on when it is the table that is
-        // missing.
+        // Clients first look up orders.snapshots as a table in a namespace, and continue only on a table-not-found
+        // error.
         boolean isRejected = namespace(request, ProblemCode.TABLE_NOT_FOUND).equals(REJECTED);
         String name = request.pathParameter("table");
         if (isRejected || !name.endsWith(TopicTable.REJECTED) || isWanted(name)) {
@@ -124,7 +125,7 @@ final class TableNames {
                 : Optional.of(new Meant(topic, levels[0].equals(REJECTED)));
     }
 
-    /** Whether a topic is to be a table. */
+    /** Returns whether a topic is table-enabled. */
     boolean isWanted(String topic) {
         return cluster.image()
                 .topic(topic)
@@ -132,7 +133,7 @@ final class TableNames {
                 .isPresent();
     }
 
-    /** The names of one namespace that somebody may see. */
+    /** Returns the names in one namespace that are visible to the caller. */
     Future<List<String>> in(ApiRequest request) {
         boolean isRejected = namespace(request, ProblemCode.NAMESPACE_NOT_FOUND).equals(REJECTED);
         return all(request).map(answers -> {
@@ -147,7 +148,7 @@ final class TableNames {
         });
     }
 
-    /** The Iceberg protocol has no partial list, and an engine takes a table that is not listed for dropped. */
+    /** The Iceberg protocol has no partial lists, and engines treat an unlisted table as dropped. */
     private Future<EveryNode.Answers> all(ApiRequest request) {
         return nodes.ask(list, request)
                 .compose(answers -> cluster.image()

@@ -25,11 +25,11 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.Comparator;
 
-/** What people ask and change about the tables of topics. Any node answers; the coordinator of a table does the work. */
+/** The admin API for the tables of topics. Any broker accepts requests, and the table's coordinator does the work. */
 public final class TableResource {
     private static final String LIST = "admin-tables";
     private static final long TIMEOUT_MS = 10_000;
-    /** So long somebody is kept waiting for records that are translated again; it goes on without him. */
+    /** How long a request waits for records to be translated again. The work then continues in the background. */
     private static final long PATIENCE_MS = 15_000;
 
     private static final long RETRY_TIMEOUT_MS = 20_000;
@@ -96,7 +96,7 @@ public final class TableResource {
         });
     }
 
-    /** What is done to a table on the node that coordinates it. */
+    /** An operation that runs on the table's coordinator. */
     @FunctionalInterface
     private interface Deed {
         Future<ApiReply> with(TopicTable table, ApiRequest request);
@@ -178,7 +178,7 @@ public final class TableResource {
                 : tables.drop(table).map(Problems::valueOf).map(gone -> ApiReply.json(dropped));
     }
 
-    /** Whether the topic is to be a table still, and so gets another one. */
+    /** Returns whether the topic is still table-enabled and will therefore get a new table. */
     private boolean isStillWanted(TopicTable table) {
         return cluster.image()
                 .topic(table.topic())

@@ -18,14 +18,14 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.ToLongFunction;
 
-/** Tables as JSON for people and the console. Stateless. */
+/** Renders tables as JSON for the admin API and the console. Stateless. */
 final class TableView {
     private static final int MAX_SNAPSHOTS = 50;
     private static final int MAX_REASONS = 20;
 
     private TableView() {}
 
-    /** One line of a list. */
+    /** Renders one row of the table list. */
     static JsonObject line(TopicTable table, TableStanding standing) {
         return new JsonObject()
                 .put("name", table.head().name())
@@ -88,7 +88,7 @@ final class TableView {
                 .orElse("");
     }
 
-    /** Why records are in the other table, the most frequent first. */
+    /** Returns the rejection reasons, most frequent first. */
     private static JsonArray reasons(TableVersion rejected) {
         Map<String, Long> counts = new HashMap<>();
         rejected.currentFiles()
@@ -115,7 +115,7 @@ final class TableView {
         return found;
     }
 
-    /** As SQL would write it. */
+    /** Formats a type in SQL syntax. */
     private static String type(JsonNode type) {
         if (type.isTextual()) {
             return type.textValue();
@@ -135,7 +135,7 @@ final class TableView {
         };
     }
 
-    /** The newest first. */
+    /** Returns the snapshots, newest first. */
     private static JsonArray snapshots(TableVersion version) {
         List<TableSnapshot> listed = version.listed();
         JsonArray found = new JsonArray();

@@ -1,7 +1,7 @@
 /**
- * The catalog of topics as tables: what readers of Apache Iceberg ask first, and the files that they are sent to, served as an S3 store would. May use
- * common, cluster, config, coordinator.table, http, http.access, http.cluster, schema, coordinator.schema, security.access, service.schema, table, table.iceberg and
- * tables.
+ * Exposes topics as tables: the Apache Iceberg REST catalog, and an S3-compatible endpoint for the table files. May use
+ * common, cluster, config, coordinator.table, http, http.access, http.cluster, schema, coordinator.schema,
+ * security.access, service.schema, table, table.iceberg and tables.
  */
 @NullMarked
 package io.millrace.http.iceberg;

@@ -12,13 +12,15 @@ import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
 
 /**
- * Those who have letters looked at: each takes memory for it, has a limited time, and is forgotten when its connection ends. Thread-safe
- * because the map is.
+ * Tracks the requests that scan DLQ records. Each reserves memory, has a deadline, and is canceled when its connection
+ * closes. Thread-safe because the map is.
  */
 final class Askers {
-    /** Two parts of a topic as it is read, and their letters. */
+    /** Memory for two chunks of a topic and their decoded records. */
     private static final int LOOK_BYTES = 4 << 20;
-    /** What is not seen by then is left out, and said to be: a reply from another node is waited for longer. */
+    /**
+     * The scan timeout, after which the result is marked incomplete. Shorter than the timeout of forwarded requests.
+     */
     private static final long PATIENCE_MS = 20_000;
 
     private final HttpMemory memory;
@@ -32,7 +34,7 @@ final class Askers {
         this.clock = clock;
     }
 
-    /** Whoever waits for the end of a walk. Thread-safe. */
+    /** A caller that waits for a scan to finish. Thread-safe. */
     static final class Asker {
         private final LongSupplier clock;
         private final long untilMs;
@@ -45,23 +47,23 @@ final class Askers {
             this.untilMs = untilMs;
         }
 
-        /** Who waits for as long as it takes: a task. */
+        /** Returns a caller without a deadline, for background tasks. */
         static Asker patient() {
             return new Asker(() -> 0, 1, Rights.OF_NODE);
         }
 
-        /** What is shown, and what filters see, is decoded for who waits. */
+        /** Returns the permissions with which records are decoded for display and filtering. */
         Rights rights() {
             return rights;
         }
 
-        /** Whether nobody waits any more, or not for long. */
+        /** Returns whether the caller has disconnected or its deadline has passed. */
         boolean isOver() {
             return gone || clock.getAsLong() >= untilMs;
         }
     }
 
-    /** A handler that knows who waits for its answer. */
+    /** Wraps a handler so that it is given the waiting caller. */
     ApiHandler waiting(BiFunction<ApiRequest, Asker, Future<ApiReply>> handler) {
         return request -> {
             Asker asker = new Asker(clock, clock.getAsLong() + PATIENCE_MS, request.rights());
@@ -73,7 +75,7 @@ final class Askers {
         };
     }
 
-    /** The client of a request is gone. */
+    /** Cancels the scan of a request whose client has disconnected. */
     Future<ApiReply> left(ApiRequest request) {
         Asker asker = present.get(request.header(ApiRequest.EXCHANGE));
         if (asker != null) {

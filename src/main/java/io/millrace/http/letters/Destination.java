@@ -6,20 +6,20 @@ import io.millrace.http.RequestRefused;
 import java.util.Locale;
 
 /**
- * Where letters go back to. Immutable.
+ * The destination of a redrive. Immutable.
  *
- * @param topic for {@link Kind#TOPIC}, else empty
+ * @param topic the target for {@link Kind#TOPIC}; otherwise empty
  */
 record Destination(Kind kind, String topic) {
-    /** What kind of place it is. */
+    /** The kind of destination. */
     enum Kind {
-        /** Share groups get the record in its place, others a copy at the end of its topic. */
+        /** Redelivers in place for share groups, and appends a copy to the source topic for other groups. */
         AUTO,
-        /** The share group that gave the record up gets it again; nobody else sees that. */
+        /** Redelivers the record to the share group that dead-lettered it. Other consumers are not affected. */
         GROUP,
-        /** A copy at the end of the partition that the record is from. */
+        /** Appends a copy to the record's source partition. */
         SOURCE,
-        /** A copy in another topic. */
+        /** Appends a copy to another topic. */
         TOPIC;
 
         String lowerName() {

@@ -41,8 +41,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * {@code POST /admin/groups/{group}/dead-letters}: any program gives up records for a group that commits positions, and has it go on behind
- * them. The group's coordinator answers. Thread-safe because it has no state of its own.
+ * Serves {@code POST /admin/groups/{group}/dead-letters}, which sends records to the DLQ for a consumer group and
+ * advances its committed offset past them. Requests are forwarded to the group coordinator. Thread-safe because it has
+ * no state of its own.
  */
 final class GroupLetters {
     private static final int TIMEOUT_MS = 60_000;
@@ -94,7 +95,7 @@ final class GroupLetters {
                         .with("advance", flag()));
     }
 
-    /** What is to be given up. Immutable by convention. */
+    /** The records to send to the DLQ. Immutable by convention. */
     private record Wish(
             String groupId, TopicRegistration topic, int partition, TreeSet<Long> offsets, boolean advance) {
         TopicPartition place() {
@@ -145,7 +146,7 @@ final class GroupLetters {
     private Future<ApiReply> write(Wish wish, Set<Long> asked, Optional<Obituary> obituary, DeadLetterConfig config) {
         boolean dryRun = obituary.isEmpty();
         TreeSet<Long> found = new TreeSet<>();
-        return committed(wish) // First, for a share group refuses this.
+        return committed(wish) // Done first, because it fails for a share group.
                 .compose(now -> copy(wish, obituary, config, found).compose(done -> position(wish, now, dryRun)))
                 .map(position -> {
                     TreeSet<Long> missing = new TreeSet<>(asked);
@@ -160,7 +161,7 @@ final class GroupLetters {
                 });
     }
 
-    /** Writes letters read by read; without an obituary it only looks what there is. */
+    /** Writes the DLQ records, one read at a time. Without failure metadata, it only checks which records exist. */
     private Future<Void> copy(Wish wish, Optional<Obituary> obituary, DeadLetterConfig config, Set<Long> found) {
         Long[] next = {wish.offsets().first()};
         return Steps.whileTrue(() -> {
@@ -196,7 +197,10 @@ final class GroupLetters {
                 .map(outcome -> Problems.valueOf(outcome).positions().get(0).offset());
     }
 
-    /** Where the group was and where it goes: behind what is given up, but never over a record that is not. */
+    /**
+     * Returns the old and new committed offsets. The offset advances past dead-lettered records but never skips any
+     * other record.
+     */
     private Future<JsonObject> position(Wish wish, long now, boolean dryRun) {
         JsonObject position = new JsonObject().put("before", now < 0 ? null : now);
         if (!wish.advance()) {

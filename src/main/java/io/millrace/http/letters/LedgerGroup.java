@@ -21,8 +21,8 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
- * Makes {@link LetterLedger#GROUP} known to its coordinator, which may be another node than the one that settles letters. Thread-safe because
- * it has no state of its own.
+ * Registers {@link LetterLedger#GROUP} with its coordinator, which may not be the broker that resolves DLQ records.
+ * Thread-safe because it has no state of its own.
  */
 final class LedgerGroup {
     private static final int TIMEOUT_MS = 10_000;
@@ -43,7 +43,7 @@ final class LedgerGroup {
                 this::shareHere);
     }
 
-    /** The group shares a topic from now on. */
+    /** Adds a topic to the share group. */
     Future<Void> share(TopicRegistration topic) {
         ApiRequest request = new ApiRequest(
                 HttpMethod.POST, "/", Map.of("topic", topic.name()), Map.of(), Map.of(), Buffer.buffer());

@@ -8,7 +8,9 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A dead letter that was read, with what its headers say. Immutable by convention: nobody moves or writes the buffers. */
+/**
+ * A DLQ record with its parsed headers. Immutable by convention: the buffers' positions and contents are never changed.
+ */
 record Letter(OutgoingRecord record, LetterHeaders.Letter says) implements CandidateRecord {
     @Override
     public int partition() {
@@ -40,7 +42,7 @@ record Letter(OutgoingRecord record, LetterHeaders.Letter says) implements Candi
         return record.headers();
     }
 
-    /** Whether nothing but the place of the record is in it. */
+    /** Returns whether this holds only the location of the original record. */
     boolean isPointer() {
         return key() == null && value() == null && says.own().isEmpty();
     }

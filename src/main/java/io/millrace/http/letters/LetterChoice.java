@@ -14,20 +14,20 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Which letters of a topic are meant. Immutable.
+ * A selection of records in a DLQ topic. Immutable.
  *
- * @param chosen offsets by partition; empty for all that the filter wants
- * @param filter an expression in CEL, empty for none
- * @param again whether letters count that came back {@link #TOO_OFTEN} times already
- * @param max most letters
+ * @param chosen offsets by partition; empty to select all records that match the filter
+ * @param filter a CEL expression, or empty for none
+ * @param again whether to include records that were already redriven {@link #TOO_OFTEN} times
+ * @param max the maximum number of records
  */
 record LetterChoice(Map<Integer, TreeSet<Long>> chosen, String filter, boolean again, long max) {
-    /** What came back so often will come back again. */
+    /** A record that has returned to the DLQ this many times is likely to return again. */
     static final int TOO_OFTEN = 3;
 
     private static final String RECORDS_FIELD = "letters";
     private static final int MAX_CHOSEN = 1_000;
-    /** A redrive is kept beside a position, where there is room for 4,096 characters. */
+    /** A redrive task is stored as offset commit metadata, which is limited to 4,096 characters. */
     private static final int MAX_FILTER_CHARS = 1_500;
 
     static LetterChoice read(JsonFields body) {
@@ -68,7 +68,10 @@ record LetterChoice(Map<Integer, TreeSet<Long>> chosen, String filter, boolean a
         return !chosen.isEmpty();
     }
 
-    /** Where the next letter of a partition may be that is meant, from an offset on; no offset at all when there is none. */
+    /**
+     * Returns the next offset from {@code from} on that may be selected, or a sentinel beyond all offsets if there is
+     * none.
+     */
     long nextIn(int partition, long from) {
         if (!isChosen()) {
             return from;
@@ -77,7 +80,7 @@ record LetterChoice(Map<Integer, TreeSet<Long>> chosen, String filter, boolean a
         return next == null ? Long.MAX_VALUE : next;
     }
 
-    /** Compiles the filter, which takes a moment; wrong ones are refused with the place of the fault. */
+    /** Compiles the filter, which is slow. An invalid filter is rejected with the location of the error. */
     RecordFilter compiled() {
         if (filter.isEmpty()) {
             return RecordFilter.allOf(List.of());
@@ -92,7 +95,7 @@ record LetterChoice(Map<Integer, TreeSet<Long>> chosen, String filter, boolean a
         return ((FilterCompilation.Compiled) compilation).filter();
     }
 
-    /** Whether a letter is meant that is open. The filter sees it as people do. */
+    /** Returns whether an unresolved record is selected. The filter sees the record as it is displayed. */
     boolean wants(Letter letter, DecodedRecord shown, RecordFilter compiled) {
         if (isChosen()) {
             TreeSet<Long> offsets = chosen.get(letter.partition());

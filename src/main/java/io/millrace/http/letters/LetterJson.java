@@ -12,8 +12,10 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Letters as a person looks at them: payloads are JSON where schemas describe them, else text in the format that
- * they are taken for. Stateless. */
+/**
+ * Renders DLQ records for display. Payloads are JSON if they have a schema, and otherwise text in their detected
+ * format. Stateless.
+ */
 final class LetterJson {
     private static final int MAX_TEXT_BYTES = 4_096;
     private static final int MAX_HEADERS = 100;

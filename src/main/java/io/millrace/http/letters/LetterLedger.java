@@ -21,12 +21,12 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * Which dead letters are settled: a share group without members has accepted those that were redriven and given up those that were
- * discarded. So its lag is what is open, for Kafka's tools as well. Owned by the node that settles, one step after the other; anybody may
- * look.
+ * Tracks which DLQ records are resolved, in the state of a share group without members: redriven records are accepted
+ * and discarded records are rejected. The group's lag is therefore the number of unresolved records, also in Kafka's
+ * tools. Updates run sequentially on the broker that resolves records; any broker may read.
  */
 final class LetterLedger {
-    /** The share group that keeps it. */
+    /** The share group that stores the state. */
     static final String GROUP = "dlq.redrive";
 
     private static final ShareLimits LIMITS = new ShareLimits(1_000, 5, 2_000, ShareBackoff.NONE);
@@ -45,7 +45,7 @@ final class LetterLedger {
         return new ShareKey(GROUP, topic.id(), partition);
     }
 
-    /** What is kept of a partition; everything is open where nothing is. */
+    /** Returns a partition's stored state. Without any, all records are unresolved. */
     Future<SettledLetters> look(TopicRegistration topic, int partition) {
         return read(topic, partition).map(SettledLetters::new);
     }
@@ -59,7 +59,7 @@ final class LetterLedger {
                 });
     }
 
-    /** Settles letters for good. */
+    /** Marks records as permanently resolved. */
     Future<Void> settle(TopicRegistration topic, int partition, List<Long> offsets, long logStart, boolean redriven) {
         Future<Void> next = last.transform(before -> begin(topic))
                 .compose(ready -> read(topic, partition))
@@ -100,7 +100,7 @@ final class LetterLedger {
                 });
     }
 
-    /** Makes the group known, and what it keeps of a topic; both only once. */
+    /** Registers the group and initializes its state for a topic, each only once. */
     private Future<Void> begin(TopicRegistration topic) {
         if (begun.contains(topic.id())) {
             return Future.succeededFuture();

@@ -29,12 +29,12 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the letters of dead-letter topics, wherever they are led: in small parts, unpacked on the one worker that all searches have. Thread-safe
- * because it has no state of its own.
+ * Reads DLQ records from the partition leaders in small chunks, and decompresses them on the worker that all searches
+ * share. Thread-safe because it has no state of its own.
  */
 final class LetterReads {
     private static final int READ_BYTES = 256 << 10;
-    /** Letters that are in memory at once, but for one that alone is larger; what was compressed may be much more. */
+    /** The size of one read, unless a single record is larger. Decompressed records can take much more memory. */
     private static final int CHUNK_BYTES = 1 << 20;
 
     private static final long MAX_REST_MS = 20;
@@ -62,13 +62,13 @@ final class LetterReads {
     }
 
     /**
-     * Letters that stand one after the other in a partition. Immutable.
+     * Consecutive DLQ records of a partition. Immutable.
      *
-     * @param next where to go on; the same as before at the end of the partition
+     * @param next the next offset to read; unchanged at the end of the partition
      */
     record Chunk(List<Letter> letters, long next) {}
 
-    /** Offsets of a partition that are there. Immutable. */
+    /** The offset range of a partition. Immutable. */
     record Span(long first, long end) {}
 
     Future<Span> span(TopicRegistration topic, int partition) {
@@ -79,7 +79,7 @@ final class LetterReads {
         return Future.all(first, end).map(found -> new Span(first.result(), end.result()));
     }
 
-    /** What is there from an offset on, up to a size. */
+    /** Reads batches from an offset, up to a size limit. */
     Future<ReadPartition> batches(TopicRegistration topic, int partition, long from) {
         FetchCommand command = new FetchCommand(
                 FetchIsolation.HIGH_WATERMARK,
@@ -90,12 +90,12 @@ final class LetterReads {
         return reads.read(command).map(outcomes -> Problems.valueOf(outcomes.get(0)));
     }
 
-    /** Shows letters to a person or a filter as their schemas describe them; a new one for each who looks. */
+    /** Creates a schema decoder for displaying or filtering records. Each reader needs its own. */
     PayloadDecoding decoding(Rights rights) {
         return new PayloadDecoding(SubjectAccess.seen(schemas, rights), JsonForm.PLAIN);
     }
 
-    /** The next letters from an offset on; records that are no letters are passed over. */
+    /** Reads the next chunk from an offset, skipping records that are not DLQ records. */
     Future<Chunk> read(TopicRegistration topic, int partition, long from) {
         return batches(topic, partition, from)
                 .compose(found -> aside(() -> {
@@ -118,7 +118,10 @@ final class LetterReads {
         return part == null ? 0 : part.remaining();
     }
 
-    /** Does something on the worker, and leaves the processors to others for as long as that took: a walk may be long. */
+    /**
+     * Runs a task on the worker and then pauses for as long as it took, so that a long scan does not monopolize the
+     * CPU.
+     */
     <T> Future<T> aside(Callable<T> work) {
         long beganNanos = clock.nowNanos();
         return workers.executeBlocking(work, false).compose(done -> {

@@ -37,14 +37,15 @@ import java.util.TreeSet;
 import java.util.function.LongSupplier;
 
 /**
- * Takes dead letters back, or discards them: {@code POST /admin/dead-letters/{topic}/redrive} and {@code …/discard}. With {@code dry_run} the
- * answer is a plan. Chosen letters are done at once; what a filter wants is a task. Thread-safe because all is done on the tasks' context.
+ * Redrives or discards DLQ records: {@code POST /admin/dead-letters/{topic}/redrive} and {@code …/discard}. With {@code
+ * dry_run}, the response is a plan. Explicitly selected records are processed immediately, and a redrive by filter runs
+ * as a task. Thread-safe because all work runs on the tasks' context.
  */
 final class LetterResource {
     private static final int TIMEOUT_MS = 60_000;
     private static final int DEFAULT_RATE = 100;
     private static final int MAX_RATE = 100_000;
-    /** A plan counts so many letters at most. */
+    /** The maximum number of records that a plan counts. */
     private static final long MAX_COUNTED = 100_000;
 
     private static final BodySchema CHOICE = object().with(
@@ -171,7 +172,7 @@ final class LetterResource {
                 });
     }
 
-    /** How many letters go where, and who reads there. */
+    /** Returns the record count per destination, and the groups that consume there. */
     private Future<JsonObject> plan(LetterWalk walk, Destination to) {
         Map<String, Long> groups = new TreeMap<>();
         Map<String, Long> copies = new TreeMap<>();
@@ -228,7 +229,10 @@ final class LetterResource {
                         task.map(RedriveTask::toJson).orElseGet(() -> new JsonObject().put("state", "none"))));
     }
 
-    /** Some at a time: who gets {@code complete} as false asks again, for those that are settled are not met again. */
+    /**
+     * Discards a bounded number of records. If {@code complete} is false, the client repeats the request, which skips
+     * those already resolved.
+     */
     private Future<ApiReply> discard(ApiRequest request, Asker asker) {
         TopicRegistration topic = topics.find(request.pathParameter("topic"));
         boolean dryRun = request.querySwitch("dry_run");

@@ -19,18 +19,18 @@ import io.millrace.share.ShareStateStore;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
 
-/** Everything about dead letters over HTTP, put together. Confined to the start of the node. */
+/** Assembles the DLQ routes. Confined to broker startup. */
 public final class LetterRoutes {
     private final LetterViews views;
     private final LetterResource resource;
     private final GroupLetters ofGroups;
 
     /**
-     * What the routes stand on. Immutable.
+     * The dependencies of the routes. Immutable.
      *
-     * @param clock wall-clock time
-     * @param schemas describe keys and values of letters
-     * @param groups refuses commits on a node that is read-only over HTTP
+     * @param clock the wall clock
+     * @param schemas used to decode the keys and values of DLQ records
+     * @param groups rejects commits if the broker's HTTP API is read-only
      */
     public record Ports(
             Vertx vertx,

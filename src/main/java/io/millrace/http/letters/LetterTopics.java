@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Dead-letter topics, and who uses which. Thread-safe because it has no state of its own. */
+/** Finds DLQ topics and the groups that use them. Thread-safe because it has no state of its own. */
 final class LetterTopics {
     private static final String TOPIC_NAME = "errors.deadletterqueue.topic.name";
 
@@ -31,7 +31,7 @@ final class LetterTopics {
         this.nodes = nodes;
     }
 
-    /** Every topic that takes dead letters, by name. */
+    /** Returns all DLQ topics, sorted by name. */
     List<TopicRegistration> all() {
         return cluster.image().topicsById().values().stream()
                 .filter(topics::takesLetters)
@@ -57,7 +57,7 @@ final class LetterTopics {
                         "Topic '" + name + "' does not exist. Use GET /topics to list topics."));
     }
 
-    /** Groups whose settings name a topic. */
+    /** Returns the groups whose config names this DLQ topic. */
     List<String> writers(String topic) {
         return cluster.image().dynamicConfigs().groups().entrySet().stream()
                 .filter(group -> topic.equals(group.getValue().get(TOPIC_NAME)))
@@ -66,7 +66,7 @@ final class LetterTopics {
                 .toList();
     }
 
-    /** Groups with positions in topics, which a copy would reach. */
+    /** Returns the groups with committed offsets in these topics, which would receive a redriven copy. */
     Future<Map<String, JsonArray>> readers(Set<String> names) {
         Map<String, JsonArray> readers = new HashMap<>();
         Future<?> all = Future.succeededFuture();

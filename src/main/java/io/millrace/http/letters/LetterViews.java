@@ -30,13 +30,14 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
- * What there is of dead letters: {@code GET /admin/dead-letters}, the topics; {@code …/{topic}}, one with its reasons; {@code
- * …/{topic}/letters}, the letters. Any node answers. Thread-safe because it has no state of its own.
+ * The read-only DLQ routes: {@code GET /admin/dead-letters} lists the topics, {@code …/{topic}} describes one with its
+ * failure reasons, and {@code …/{topic}/letters} lists its records. Any broker serves them. Thread-safe because it has
+ * no state of its own.
  */
 final class LetterViews {
     private static final int DEFAULT_LIMIT = 50;
     private static final int MAX_LIMIT = 1_000;
-    /** Reasons are counted over so many letters at most. */
+    /** The maximum number of records over which failure reasons are counted. */
     private static final int MAX_COUNTED = 10_000;
 
     private final Vertx vertx;
@@ -98,7 +99,7 @@ final class LetterViews {
         });
     }
 
-    /** One walk over the open letters tells the oldest and the reasons. */
+    /** A single scan of the unresolved records yields both the oldest record and the failure reasons. */
     private Future<ApiReply> describe(ApiRequest request, Asker asker) {
         TopicRegistration topic = topics.find(request.pathParameter("topic"));
         Map<List<String>, Integer> reasons = new TreeMap<>(Comparator.comparing(List::toString));

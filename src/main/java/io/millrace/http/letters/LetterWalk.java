@@ -13,8 +13,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Goes over the letters of a topic that are meant, partition by partition, and hands them over in small parts: of a million letters it holds
- * no more than of a hundred. Confined to one context, but for the filter, which runs beside it.
+ * Scans the selected records of a DLQ topic partition by partition, and delivers them in small chunks, so that memory
+ * use is constant. Confined to one context, except for the filter, which runs on a worker.
  */
 final class LetterWalk {
     private final LetterReads reads;
@@ -29,18 +29,18 @@ final class LetterWalk {
     private long left;
     private int partition;
     private long offset;
-    /** Of the partition that it is in; null before that is known. */
+    /** The bounds of the current partition, or null until they are loaded. */
     private @Nullable Bounds bounds;
 
     private boolean complete;
 
-    /** What is known of a partition. */
+    /** A partition's offset range and resolved records. */
     private record Bounds(LetterReads.Span span, SettledLetters settled) {}
 
     /**
-     * A walk from the first letter on.
+     * Creates a scan that starts at the first record.
      *
-     * @param untilMs letters that were written later are left alone: they may be those that came back
+     * @param untilMs later records are ignored, because they may be redriven records that failed again
      */
     LetterWalk(
             LetterReads reads,
@@ -61,34 +61,34 @@ final class LetterWalk {
         this.left = choice.max();
     }
 
-    /** Begins somewhere else. */
+    /** Sets the starting partition and offset. */
     LetterWalk from(int firstPartition, long firstOffset) {
         partition = firstPartition;
         offset = firstOffset;
         return this;
     }
 
-    /** Takes settled letters as well. */
+    /** Includes resolved records. */
     LetterWalk withSettled() {
         settledToo = true;
         return this;
     }
 
-    /** Letters of one partition that are meant, and where the partition begins. */
+    /** The selected records of one partition, and its log start offset. */
     record Found(int partition, long logStart, SettledLetters settled, List<Letter> letters) {}
 
-    /** Letters of a part that are meant, and the offset behind those that were looked at. */
+    /** The selected records of a chunk, and the offset after the last record examined. */
     private record Meant(List<Letter> letters, long next) {}
 
     /**
-     * Hands letters over until there are none left, there are enough, the other side says false, or nobody waits for them any more; true
-     * when none are left.
+     * Delivers records until none are left, the limit is reached, {@code take} returns false, or the caller stops
+     * waiting. Returns true if none are left.
      */
     Future<Boolean> walk(Function<Found, Future<Boolean>> take) {
         return Steps.whileTrue(() -> step(take)).map(over -> complete);
     }
 
-    /** Where the next walk goes on. */
+    /** Returns the partition in which the next scan resumes. */
     int partition() {
         return partition;
     }
@@ -129,14 +129,16 @@ final class LetterWalk {
                 .compose(chunk -> meant(chunk, known.settled()))
                 .compose(meant -> {
                     left -= meant.letters().size();
-                    offset = meant.next() > from ? meant.next() : known.span().end(); // Else there is nothing to read.
+                    offset = meant.next() > from
+                            ? meant.next()
+                            : known.span().end(); // Otherwise there is nothing to read.
                     return meant.letters().isEmpty()
                             ? Future.succeededFuture(true)
                             : take.apply(new Found(partition, known.span().first(), known.settled(), meant.letters()));
                 });
     }
 
-    /** Nobody looks into letters without a filter. */
+    /** Payloads are decoded only if there is a filter. */
     private Future<Meant> meant(LetterReads.Chunk chunk, SettledLetters settled) {
         return choice.filter().isEmpty()
                 ? Future.succeededFuture(choose(chunk, settled))

@@ -18,8 +18,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Takes letters back to where they are wanted. A share group gets the record itself, in its place; everybody else gets a copy with the same
- * key, value and headers. Thread-safe because it has no state of its own.
+ * Redrives DLQ records to their destination. A share group gets the original record redelivered in place; other
+ * consumers get a copy with the same key, value and headers. Thread-safe because it has no state of its own.
  */
 final class Redrive {
     private final ClusterView cluster;
@@ -32,16 +32,16 @@ final class Redrive {
         this.producer = producer;
     }
 
-    /** What came of some letters. Immutable. */
+    /** The result of redriving some records. Immutable. */
     record Tally(List<Letter> redriven, List<String> failures) {}
 
-    /** Whether a letter goes back to its place in a share group. */
+    /** Returns whether a record is redelivered in place to a share group. */
     static boolean isInPlace(Letter letter, Destination to) {
         boolean shared = !letter.says().reason().equals(DeadLetterReason.NACK.label());
         return to.kind() == Destination.Kind.GROUP || (to.kind() == Destination.Kind.AUTO && shared);
     }
 
-    /** Records that came back from one partition to one group as often as each other. */
+    /** Groups records by share group, source partition and redrive count. */
     private record Batch(String groupId, TopicPartition source, int redrives) {}
 
     Future<Tally> redrive(List<Letter> letters, Destination to) {
@@ -66,7 +66,7 @@ final class Redrive {
                 .map(done -> new Tally(redriven, failures));
     }
 
-    /** What retention has taken comes back from its letter. */
+    /** A record that retention has deleted is restored from its DLQ copy. */
     private Future<Void> reopen(
             Batch batch, List<Letter> letters, List<Letter> redriven, List<String> failures, List<Letter> copied) {
         Optional<TopicRegistration> topic = cluster.image().topic(batch.source().topic());
@@ -121,7 +121,7 @@ final class Redrive {
         List<IncomingRecord> records = letters.stream()
                 .map(letter -> new IncomingRecord(
                         home ? Optional.of(letter.says().source().partition()) : Optional.empty(),
-                        IncomingRecord.NOW, // With its old time, retention might take it at once.
+                        IncomingRecord.NOW, // With its original timestamp, retention might delete it immediately.
                         letter.key(),
                         letter.value(),
                         letter.says().own()))

@@ -18,14 +18,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Keeps the latest redrive of each topic where groups keep their positions: as the text beside a position that means nothing. So it is
- * replicated and outlives its node without a format of its own. Thread-safe because it has no state of its own.
+ * Stores each topic's latest redrive task as the metadata of a dummy offset commit. The task is thereby replicated and
+ * survives a broker failure without needing its own storage format. Thread-safe because it has no state of its own.
  */
 final class RedriveNotes {
-    /** Whoever coordinates this group redrives. */
+    /** This group's coordinator runs the redrives. */
     static final String GROUP = "dlq.redrive.tasks";
 
-    /** Behind every log, so that nobody takes the group for one that is behind. */
+    /** An offset beyond the end of any log, so that the group never appears to lag. */
     private static final long NOWHERE = 1L << 60;
 
     private final GroupService groups;
@@ -55,7 +55,10 @@ final class RedriveNotes {
         });
     }
 
-    /** The latest redrive of each topic; none where nobody has redriven anything, or another node keeps them. */
+    /**
+     * Returns each topic's latest redrive task. Empty if there has been no redrive or another broker is the
+     * coordinator.
+     */
     Future<Map<TopicRegistration, RedriveTask>> all() {
         OffsetFetch fetch = new OffsetFetch(GROUP, Optional.empty(), -1, false, Optional.empty());
         return groups.submit(GROUP, fetch).map(outcome -> {

@@ -5,12 +5,12 @@ import io.vertx.core.json.JsonObject;
 import java.util.Map;
 
 /**
- * A redrive of all letters that a filter wants, as it is kept so that any node can go on with it. Immutable.
+ * The persistent state of a redrive by filter, from which any broker can resume it. Immutable.
  *
- * @param ratePerSecond most letters in a second
- * @param beganMs letters that were written later are not meant
+ * @param ratePerSecond the maximum number of records per second
+ * @param beganMs records written after this time are excluded
  * @param state running, done, cancelled or failed
- * @param message why it failed, or what could not be redriven; empty when all is well
+ * @param message why the task failed, or what could not be redriven; empty if there was no error
  */
 record RedriveTask(
         String filter,
@@ -40,7 +40,7 @@ record RedriveTask(
         return state.equals(RUNNING);
     }
 
-    /** What is left of it; letters that were redriven are settled, and are not met again. */
+    /** Returns the remaining selection. Redriven records are resolved and are therefore not selected again. */
     LetterChoice choice() {
         return new LetterChoice(Map.of(), filter, again, max == Long.MAX_VALUE ? max : Math.max(0, max - redriven));
     }

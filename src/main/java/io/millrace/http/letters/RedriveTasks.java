@@ -27,8 +27,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The redrives that run on this node: those of all dead-letter topics, where it coordinates {@link RedriveNotes#GROUP}. When another node
- * does, that one goes on with them. Owned by one context.
+ * Runs the redrive tasks of all DLQ topics while this broker coordinates {@link RedriveNotes#GROUP}. A new coordinator
+ * resumes them. Owned by one context.
  */
 final class RedriveTasks {
     private static final Logger log = LoggerFactory.getLogger(RedriveTasks.class);
@@ -71,12 +71,12 @@ final class RedriveTasks {
         this.redrive = redrive;
     }
 
-    /** Looks from now on for redrives that another node has left. */
+    /** Starts checking periodically for tasks that another broker left unfinished. */
     void start() {
         context.runOnContext(ignored -> vertx.setPeriodic(LOOK_MS, due -> look()));
     }
 
-    /** Does something on the one context that settles letters. */
+    /** Runs work on the single context that resolves DLQ records. */
     <T> Future<T> onOwner(Supplier<Future<T>> work) {
         Promise<T> done = Promise.promise();
         context.runOnContext(
@@ -92,7 +92,7 @@ final class RedriveTasks {
 
     private void look() {
         if (!isHere()) {
-            running.clear(); // Whoever is in the middle of one notices before the next part.
+            running.clear(); // A running task notices this before its next chunk.
             return;
         }
         notes.all()
@@ -107,7 +107,7 @@ final class RedriveTasks {
                 }));
     }
 
-    /** The latest redrive of a topic, running or not. */
+    /** Returns a topic's latest redrive task, running or not. */
     Future<Optional<RedriveTask>> latest(TopicRegistration topic) {
         RedriveTask here = running.get(topic.id());
         return here != null
@@ -170,7 +170,7 @@ final class RedriveTasks {
                 .map(over -> next[0] >= found.letters().size());
     }
 
-    /** A part takes as long as its rate says; tells where the next one begins. */
+    /** Redrives one chunk at the task's rate, and returns where the next one starts. */
     private Future<Integer> part(TopicRegistration topic, LetterWalk.Found found, int from) {
         RedriveTask task = Objects.requireNonNull(running.get(topic.id()));
         int most = Math.min(MOST_AT_ONCE, Math.max(1, task.ratePerSecond() / 2));
@@ -197,7 +197,7 @@ final class RedriveTasks {
                 .map(later -> to);
     }
 
-    /** Redrives letters of one partition and settles those that are where they should be, in this order. */
+    /** Redrives records of one partition, and only then marks the successful ones as resolved. */
     Future<Redrive.Tally> once(TopicRegistration topic, LetterWalk.Found found, List<Letter> letters, Destination to) {
         return redrive.redrive(letters, to).compose(tally -> {
             List<Long> offsets = tally.redriven().stream().map(Letter::offset).toList();

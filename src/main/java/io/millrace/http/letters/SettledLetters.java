@@ -6,7 +6,7 @@ import io.millrace.coordinator.share.StoredRun;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Which letters of one partition were redriven or discarded, as it was kept at one moment. Immutable once made. */
+/** A snapshot of which DLQ records of one partition have been redriven or discarded. Immutable once built. */
 final class SettledLetters {
     private final long startOffset;
     private final long settledCount;
@@ -18,12 +18,15 @@ final class SettledLetters {
         state.runs().forEach(run -> runs.put(run.first(), run));
     }
 
-    /** First letter that is open. */
+    /** Returns the offset of the first unresolved record. */
     long startOffset() {
         return startOffset;
     }
 
-    /** What became of a letter: open, redriven or discarded. What is before the start was settled one way or the other. */
+    /**
+     * Returns a record's state: open, redriven or discarded. Records before the start offset are resolved, but how is
+     * not known.
+     */
     String stateOf(long offset) {
         if (offset < startOffset) {
             return "settled";
@@ -40,7 +43,7 @@ final class SettledLetters {
         return stateOf(offset).equals("open");
     }
 
-    /** How many are open in a partition that has these offsets; those without a letter count, too. */
+    /** Returns the number of unresolved offsets in the range, including those without a DLQ record. */
     long openCount(LetterReads.Span span) {
         long from = Math.max(startOffset, span.first());
         return Math.max(0, span.end() - from - (from == startOffset ? settledCount : 0));

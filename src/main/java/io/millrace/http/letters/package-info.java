@@ -1,8 +1,8 @@
 /**
- * Dead letters over HTTP: what is in dead-letter topics, which letters are settled, and their way back ({@link
- * io.millrace.http.letters.Redrive}). What changes something is done by one node, which coordinates {@link
- * io.millrace.http.letters.LetterLedger#GROUP}. May depend on http, http.cluster, http.decoding, http.records, schema, deadletter, share, service, filter,
- * cluster, coordinator, record, security.access and common.
+ * The DLQ HTTP API: browsing DLQ topics, tracking which records are resolved, and redriving them ({@link
+ * io.millrace.http.letters.Redrive}). All changes are made by the broker that coordinates {@link
+ * io.millrace.http.letters.RedriveNotes#GROUP}. May depend on http, http.cluster, http.decoding, http.records, schema,
+ * deadletter, share, service, filter, cluster, coordinator, record, security.access and common.
  */
 @NullMarked
 package io.millrace.http.letters;

@@ -17,17 +17,17 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The fields that one topic hides, and keys, values and headers without them. In doubt more is hidden: the same name in another case or with
- * other hyphens is the same field, one in a list is hidden in each element, and what cannot be looked into, as plain text, is hidden whole.
- * Immutable.
+ * A topic's masked fields, and their removal from keys, values and headers. It errs on the side of masking: names match
+ * regardless of case and hyphens, a field in an array is masked in every element, and an unstructured payload such as
+ * plain text is masked entirely. Immutable.
  *
- * @param key fields of keys as one text each, with dots between the names; an empty one is the whole key
+ * @param key the key's masked fields as dotted paths; an empty path means the whole key
  */
 record HiddenFields(List<String> key, List<String> value, List<String> headers) {
-    /** What stands where something is hidden. */
+    /** The replacement for a masked value. */
     static final String MASK = "***";
 
-    /** Hides everything, for settings that nobody can read. */
+    /** Masks everything. Used if the config cannot be parsed. */
     static final HiddenFields ALL = new HiddenFields(List.of(""), List.of(""), List.of(""));
 
     private static final JsonFactory JSON = new JsonFactory();
@@ -39,7 +39,7 @@ record HiddenFields(List<String> key, List<String> value, List<String> headers) 
         headers = List.copyOf(headers);
     }
 
-    /** These fields, each as its names from {@code key}, {@code value} or {@code headers} down. */
+    /** Creates an instance from paths that each start at {@code key}, {@code value} or {@code headers}. */
     static HiddenFields of(List<List<String>> fields) {
         return new HiddenFields(below("key", fields), below("value", fields), below("headers", fields));
     }
@@ -51,7 +51,7 @@ record HiddenFields(List<String> key, List<String> value, List<String> headers) 
                 .toList();
     }
 
-    /** Names may have dots themselves, so {@code a["b.c"]} and {@code a.b.c} are the same here. */
+    /** Names can contain dots, so {@code a["b.c"]} and {@code a.b.c} are treated as the same field. */
     private static String joined(List<String> field) {
         return folded(String.join(DOT, field.subList(1, field.size())));
     }
@@ -68,7 +68,7 @@ record HiddenFields(List<String> key, List<String> value, List<String> headers) 
         return new HiddenFields(key.isEmpty() ? key : ALL.key, value.isEmpty() ? value : ALL.value, headers);
     }
 
-    /** Whether a field of filters is hidden, or in one that is. */
+    /** Returns whether a field in a filter is masked or is nested in a masked field. */
     boolean hide(List<String> field) {
         List<String> hidden = switch (field.get(0)) {
             case "key" -> key;
@@ -110,7 +110,7 @@ record HiddenFields(List<String> key, List<String> value, List<String> headers) 
                 : json(hidden, payload).orElseGet(HiddenFields::mask);
     }
 
-    /** An object or a list without these fields; empty for whatever else there is. */
+    /** Returns a JSON object or array with these fields masked, or empty for any other payload. */
     private static Optional<ByteBuffer> json(List<String> hidden, ByteBuffer payload) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream(payload.remaining());
         try (JsonParser parser = JSON.createParser(Payloads.bytes(payload));
@@ -129,11 +129,11 @@ record HiddenFields(List<String> key, List<String> value, List<String> headers) 
         return Optional.of(ByteBuffer.wrap(bytes.toByteArray()));
     }
 
-    /** Copies the value that the parser stands at; numbers stay the text they are. */
+    /** Copies the parser's current value, preserving the text of numbers. */
     private static void copy(JsonParser parser, JsonGenerator json, List<String> hidden) throws IOException {
         JsonToken token = parser.currentToken();
         if (hidden.contains("") || (token == JsonToken.VALUE_STRING && !hidden.isEmpty())) {
-            // A text where an object was expected may be that object as text.
+            // A string in place of an object may be that object in serialized form.
             parser.skipChildren();
             json.writeString(MASK);
         } else if (token == JsonToken.START_OBJECT) {
@@ -168,7 +168,7 @@ record HiddenFields(List<String> key, List<String> value, List<String> headers) 
         }
     }
 
-    /** What is hidden in a field of this name. */
+    /** Returns the masked paths inside the field with this name. */
     private static List<String> below(List<String> hidden, String name) {
         String folded = folded(name);
         return hidden.stream()

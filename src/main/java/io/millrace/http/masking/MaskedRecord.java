@@ -7,7 +7,10 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A record without its hidden fields. Nothing leads from it to the record as it is. Confined like the record. */
+/**
+ * A record with its hidden fields masked. It gives no access to the original record. Confined like the underlying
+ * record.
+ */
 final class MaskedRecord implements CandidateRecord {
     private final int partition;
     private final long offset;

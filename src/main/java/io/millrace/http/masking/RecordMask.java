@@ -14,8 +14,9 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * What one caller sees of the records of a topic: all of them, or what is left without the fields that the topic hides at that moment. It
- * stands before filters, so that no question finds what is hidden. Confined to one worker at a time.
+ * Determines what a caller sees of a topic's records: everything, or the records with the topic's currently hidden
+ * fields masked. The mask is applied before filters, so that no query can probe hidden data. Confined to one worker at
+ * a time.
  */
 public final class RecordMask {
     private static final RecordMask NONE = new RecordMask(() -> "");
@@ -28,11 +29,14 @@ public final class RecordMask {
         this.setting = setting;
     }
 
-    /** For a request of {@link io.millrace.http.Needs#toLookAtTopic}; refuses one who may only look, where the topic hides nothing. */
+    /**
+     * Returns the mask for a {@link io.millrace.http.Needs#toLookAtTopic} request. Rejects a caller with only masked
+     * access if the topic hides nothing.
+     */
     public static RecordMask of(Rights rights, ClusterView cluster, TopicRegistration topic) {
         Right whole = Right.onTopic(Operation.READ, topic.name());
         if (rights.have(whole) || setting(topic).isEmpty()) {
-            rights.require(whole); // And when it is taken away, what goes on ends.
+            rights.require(whole); // Also ends a running stream if the permission is revoked.
             return NONE;
         }
         return new RecordMask(() ->
@@ -48,12 +52,12 @@ public final class RecordMask {
         return this != NONE;
     }
 
-    /** The record as its reader may see it. */
+    /** Returns the record as the caller may see it. */
     public CandidateRecord over(CandidateRecord record) {
         return hidesFields() ? new MaskedRecord(record, now()) : record;
     }
 
-    /** The setting may change while a search goes on; without any, nothing is shown to who may not read. */
+    /** The config can change during a search. If it is removed, a caller without read permission sees nothing. */
     private HiddenFields now() {
         String text = setting.get();
         if (!text.equals(read)) {
@@ -63,7 +67,7 @@ public final class RecordMask {
         return text.isEmpty() ? HiddenFields.ALL : fields;
     }
 
-    /** Refuses a filter for a hidden field, which would find nothing and not say why. */
+    /** Rejects a filter on a hidden field, which would silently match nothing. */
     public void check(RecordFilter filter) {
         if (!hidesFields()) {
             return;

@@ -10,10 +10,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The changes that a request makes to a link. What it does not name stays. Immutable.
+ * The changes that a request makes to a link. Omitted fields are unchanged. Immutable.
  *
- * @param source client settings; an empty value removes one
- * @param filters lists of patterns by the name of their field
+ * @param source client configs; an empty value removes one
+ * @param filters pattern lists by field name
  */
 record LinkUpdate(
         Map<String, Optional<String>> source,

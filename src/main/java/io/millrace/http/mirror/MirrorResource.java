@@ -38,7 +38,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** Links to other clusters and the topics that come by them. Thread-safe because its parts are. */
+/** Serves links to other clusters and their mirror topics. Thread-safe because its dependencies are. */
 public final class MirrorResource {
     private static final String POSITIONS = "mirror-positions";
     private static final String VERIFY_SHARED = "mirror-verify-shared-records";
@@ -52,10 +52,10 @@ public final class MirrorResource {
     private final Optional<String> readOnly;
 
     /**
-     * A resource.
+     * Creates the resource.
      *
-     * @param patient asks the nodes what takes them longer, since they ask other clusters in turn
-     * @param readOnly why nothing may be changed here; empty where it may
+     * @param patient queries brokers with a longer timeout, for requests that in turn query other clusters
+     * @param readOnly the reason why changes are rejected, or empty if they are allowed
      */
     public MirrorResource(
             MirrorService mirrors, ClusterView cluster, EveryNode nodes, EveryNode patient, Optional<String> readOnly) {
@@ -134,7 +134,10 @@ public final class MirrorResource {
         });
     }
 
-    /** The body {@code {"name": "old", "source": {"bootstrap.servers": "kafka:9092"}, "topics": ["orders*"]}}. */
+    /**
+     * Expects a body such as {@code {"name": "old", "source": {"bootstrap.servers": "kafka:9092"}, "topics":
+     * ["orders*"]}}.
+     */
     private Future<ApiReply> create(ApiRequest request) {
         JsonFields body = request.json();
         MirrorLink wanted = requested(body);
@@ -153,7 +156,7 @@ public final class MirrorResource {
             return plan.map(ApiReply::json);
         }
         refuseWhereReadOnly();
-        // The link comes last: when it is there, everything is that was asked for.
+        // The link is created last, so its existence implies that all other steps succeeded.
         return plan.compose(json -> (existing ? prepareReverse(request) : Future.<Void>succeededFuture())
                 .compose(prepared -> mirrors.bring(limits.result()))
                 .map(Problems::valueOf)
@@ -206,7 +209,7 @@ public final class MirrorResource {
                 });
     }
 
-    /** The body has the fields to change. New source settings are tried before they are stored. */
+    /** The body contains the fields to change. New source configs are tested before they are stored. */
     private Future<ApiReply> update(ApiRequest request) {
         MirrorLink before = link(request);
         LinkUpdate update = LinkUpdate.parse(request.json());
@@ -239,7 +242,7 @@ public final class MirrorResource {
         return new NameFilter(wanted.isEmpty() ? List.of("*") : wanted, body.texts("without_" + what));
     }
 
-    /** What a source has to say against it is a problem of the request. */
+    /** Reports an error from the source cluster as an error of the request. */
     static <T> Future<T> answer(Supplier<Future<T>> question) {
         return Future.succeededFuture()
                 .compose(begin -> question.get())

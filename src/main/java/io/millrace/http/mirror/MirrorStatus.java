@@ -19,7 +19,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** How far mirrors are, as each node knows it of the partitions that it leads, and what that comes to. Thread-safe because its parts are. */
+/**
+ * Aggregates mirror progress from all brokers, each of which reports the partitions it leads. Thread-safe because its
+ * dependencies are.
+ */
 final class MirrorStatus {
     private static final String NAME = "mirror-status";
 
@@ -206,7 +209,7 @@ final class MirrorStatus {
                                 .toList()));
     }
 
-    /** Topics that came by a link, and what they are now. */
+    /** Returns the current state of each topic that a link has mirrored. */
     private static Map<String, String> states(ClusterImage image, String link) {
         Map<String, String> states = new TreeMap<>();
         image.mirrors().topics().forEach((id, mirror) -> {

@@ -33,7 +33,7 @@ final class Promotion {
     private static final String VERIFY = "mirror-verify";
     private static final String VERIFY_CUT_OVER = "mirror-verify-cut-over";
 
-    /** So many topics are named in a sentence. */
+    /** The maximum number of topics named in a message. */
     private static final int MAX_NAMED = 5;
 
     private static final long MAX_QUIET_MS = 86_400_000;
@@ -71,7 +71,7 @@ final class Promotion {
         }
     }
 
-    /** The body {@code {"topics": ["orders"], "skip_checks": ["acls"]}}. */
+    /** Expects a body such as {@code {"topics": ["orders"], "skip_checks": ["acls"]}}. */
     Future<ApiReply> verify(String link, ApiRequest request) {
         JsonFields body = request.json();
         VerifyScope scope = scope(body, false);
@@ -81,7 +81,10 @@ final class Promotion {
                 .map(report -> ApiReply.json(NodeReports.json(report).put("verified", report.isVerified())));
     }
 
-    /** The body {@code {"topics": ["orders"], "now": true}}. With {@code now} it is a failover, which no result of the verification prevents. */
+    /**
+     * Expects a body such as {@code {"topics": ["orders"], "now": true}}. With {@code now} it is a failover, which
+     * proceeds regardless of the verification result.
+     */
     Future<ApiReply> promote(MirrorLink link, ApiRequest request) {
         JsonFields body = request.json();
         VerifyScope scope = scope(body, true);
@@ -169,7 +172,7 @@ final class Promotion {
         });
     }
 
-    /** What became writable, and how many records were written at the source in the same moment, by topic. */
+    /** Reports the promoted topics and, per topic, the records written to the source during the promotion. */
     private static JsonObject reply(List<String> promoted, Map<TopicPartition, Long> late) {
         return new JsonObject().put("promoted", new JsonArray(promoted)).put("late", byTopic(late));
     }
@@ -197,7 +200,7 @@ final class Promotion {
         }
     }
 
-    /** What is written there from now on would be there alone, even if everything is here in this moment. */
+    /** Further writes would exist only on the source, even if the mirror is caught up right now. */
     private static void refuseWhileWritten(Map<TopicPartition, Long> written) {
         JsonObject topics = byTopic(written);
         if (!topics.isEmpty()) {

@@ -1,6 +1,6 @@
 /**
- * Mirrors of topics of other clusters over HTTP: what a link would bring, how far they are, and how they become this cluster's own. May use
- * cluster, cluster.controller, common, http, http.cluster, mirror, mirror.compare and security.access.
+ * The HTTP API for mirroring topics from other clusters: link plans, progress and promotion. May use cluster,
+ * cluster.controller, common, http, http.cluster, mirror, mirror.compare and security.access.
  */
 @NullMarked
 package io.millrace.http.mirror;

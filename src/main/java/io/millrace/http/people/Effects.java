@@ -16,11 +16,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What a change of the rules takes away, and from whom. Asks the rules before and after it. Immutable.
+ * The permissions that an ACL change revokes, and from whom. Computed by evaluating the ACLs before and after the
+ * change. Immutable.
  *
- * @param whole false when there were more people and patterns than are asked about
- * @param callerKeeps whether who asks may still change rules, if that was so before
- * @param someoneKeeps whether any of the people still may, if that was so before
+ * @param whole false if there were too many principals and patterns to evaluate them all
+ * @param callerKeeps false if the caller loses the permission to change ACLs
+ * @param someoneKeeps false if the last principal who could change ACLs loses that permission
  */
 record Effects(List<Loss> losses, boolean whole, boolean callerKeeps, boolean someoneKeeps) {
     private static final int MAX_SHOWN = 100;
@@ -29,14 +30,14 @@ record Effects(List<Loss> losses, boolean whole, boolean callerKeeps, boolean so
             .thenComparing(loss -> loss.pattern().kind())
             .thenComparing(loss -> loss.pattern().name());
 
-    /** A name that no user has. */
+    /** A principal that matches no user. */
     private static final Caller STRANGER = new Caller("User:", "");
 
     Effects {
         losses = List.copyOf(losses);
     }
 
-    /** Operations on the resources of a pattern that somebody may no longer do. */
+    /** The operations that a principal loses on a resource pattern. */
     record Loss(String principal, ResourcePattern pattern, List<Operation> operations) {
         JsonObject json() {
             JsonArray names = new JsonArray();
@@ -46,10 +47,10 @@ record Effects(List<Loss> losses, boolean whole, boolean callerKeeps, boolean so
     }
 
     /**
-     * Compares.
+     * Compares the permissions before and after a change.
      *
-     * @param changed the rules that are there only before, or only after
-     * @param people principals who may be concerned
+     * @param changed the added and removed ACLs
+     * @param people the principals that may be affected
      */
     static Effects of(
             AccessControl control,
@@ -74,7 +75,7 @@ record Effects(List<Loss> losses, boolean whole, boolean callerKeeps, boolean so
                 anybodyRules(later, people) || !anybodyRules(then, people));
     }
 
-    /** Whether even somebody whom no rule names may do something. */
+    /** Returns whether even a principal that no ACL names is allowed an operation. */
     private static boolean isOpen(AccessControl control, ResourcePattern pattern) {
         return control.of(STRANGER).operationsOn(pattern.kind(), pattern.name()) != 0;
     }
@@ -85,7 +86,7 @@ record Effects(List<Loss> losses, boolean whole, boolean callerKeeps, boolean so
         int gone = before.of(caller).operationsOn(pattern.kind(), pattern.name())
                 & ~after.of(caller).operationsOn(pattern.kind(), pattern.name());
         if (gone == 0) {
-            return Optional.empty(); // Of thousands of questions, most end here.
+            return Optional.empty(); // Fast path for most of the thousands of checks.
         }
         List<Operation> operations = RuleWords.operations(pattern.kind()).stream()
                 .filter(operation -> (gone & operation.bit()) != 0)
@@ -93,7 +94,7 @@ record Effects(List<Loss> losses, boolean whole, boolean callerKeeps, boolean so
         return operations.isEmpty() ? Optional.empty() : Optional.of(new Loss(caller.principal(), pattern, operations));
     }
 
-    /** Whether any of them may change users and rules. */
+    /** Returns whether any of the principals may change users and ACLs. */
     static boolean anybodyRules(AccessControl control, Set<String> people) {
         return people.stream().anyMatch(principal -> mayRule(control, new Caller(principal, "")));
     }

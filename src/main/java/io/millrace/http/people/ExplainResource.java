@@ -23,9 +23,11 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Says what somebody may do, and which rules decide it. Thread-safe because it has no state of its own. */
+/** Explains what a principal may do and which ACLs decide it. Thread-safe because it has no state of its own. */
 final class ExplainResource {
-    /** Rules to name for one decision; where none decides, all that are about the resource would be named. */
+    /**
+     * The maximum number of ACLs listed per decision. If none is decisive, all ACLs on the resource would be listed.
+     */
     private static final int MAX_REASONS = 100;
 
     private final AccessService access;
@@ -47,7 +49,7 @@ final class ExplainResource {
                 "host");
     }
 
-    /** Answers about one operation, or without one about each that there is for the resource. */
+    /** Explains one operation or, if none is given, every operation of the resource type. */
     private Future<ApiReply> explain(ApiRequest request) {
         if (!access.isOn()) {
             throw RuleResource.withoutControl();
@@ -92,7 +94,7 @@ final class ExplainResource {
                 .put("acls_total", verdict.rules().size());
     }
 
-    /** A rule; one for a role with the user or group {@code through} whom the caller has it. */
+    /** Renders an ACL. For a role's ACL, adds the user or group {@code through} which the caller has the role. */
     private JsonObject reason(AccessRule rule, Caller caller) {
         JsonObject reason = RuleWords.json(rule);
         access.roles().through(rule.principal(), caller).ifPresent(member -> reason.put("through", member));

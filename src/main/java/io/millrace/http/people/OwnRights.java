@@ -13,7 +13,7 @@ import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 
-/** Tells whoever asks what they may do themselves, so that a page offers nothing that is refused. Stateless. */
+/** Returns the caller's own permissions, so that a page offers only allowed actions. Stateless. */
 final class OwnRights {
     private OwnRights() {}
 
@@ -21,7 +21,10 @@ final class OwnRights {
         routes.get("/admin/rights", NOTHING, OwnRights::tell, "topic", "group", "transaction");
     }
 
-    /** Operations on the cluster, and on a topic, a group and a transactional id that are named; they need not exist. */
+    /**
+     * Lists the allowed operations on the cluster and on the named topic, group and transactional ID, which need not
+     * exist.
+     */
     private static Future<ApiReply> tell(ApiRequest request) {
         Access access = request.rights().access();
         JsonObject reply = new JsonObject()

@@ -12,11 +12,12 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 
 /**
- * Who may come to this cluster, as far as it knows: its users, and whom rules name, such as the owners of certificates. Immutable.
+ * The principals known to the cluster: its users, and any others named in ACLs, such as certificate subjects.
+ * Immutable.
  *
- * @param users asked each time
- * @param open ports by which somebody gets in without a login
- * @param protocol what a listener with a login speaks, such as {@code SASL_SSL}; empty when there is none
+ * @param users queried on each use
+ * @param open the ports that accept unauthenticated clients
+ * @param protocol the security protocol of an authenticated listener, such as {@code SASL_SSL}; empty if there is none
  */
 record People(Supplier<Users> users, List<String> open, Optional<String> protocol) {
     People {
@@ -27,7 +28,7 @@ record People(Supplier<Users> users, List<String> open, Optional<String> protoco
         return "User:" + user;
     }
 
-    /** Their principals, by these rules. */
+    /** Returns the known principals under these ACLs. */
     Set<String> principals(AccessRules rules) {
         Set<String> principals = new TreeSet<>();
         users.get().credentials().keySet().forEach(user -> principals.add(principal(user)));

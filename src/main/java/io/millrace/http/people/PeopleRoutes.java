@@ -8,7 +8,7 @@ import io.vertx.core.Vertx;
 import java.util.List;
 import java.util.Optional;
 
-/** The routes about who may what. Confined to the start of the node. */
+/** Assembles the routes for users, roles and ACLs. Confined to broker startup. */
 public final class PeopleRoutes {
     private final UserResource users;
     private final RuleResource rules;
@@ -16,10 +16,10 @@ public final class PeopleRoutes {
     private final ExplainResource explanations;
 
     /**
-     * Routes over these services, which refuse changes on a node that is read-only over HTTP.
+     * Creates the routes. The services reject changes if the broker's HTTP API is read-only.
      *
-     * @param open ports by which somebody gets in without a login
-     * @param protocol what a listener with a login speaks; empty when there is none
+     * @param open the ports that accept unauthenticated clients
+     * @param protocol the security protocol of an authenticated listener; empty if there is none
      */
     public PeopleRoutes(
             Vertx vertx,

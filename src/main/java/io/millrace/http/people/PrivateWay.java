@@ -6,13 +6,15 @@ import io.millrace.http.ProblemCode;
 import java.util.Optional;
 import java.util.Set;
 
-/** Whether secrets may go the way that a request came. Stateless. */
+/** Checks whether a request's connection is safe for secrets. Stateless. */
 final class PrivateWay {
     private static final Set<String> OWN_MACHINE = Set.of("::1", "0:0:0:0:0:0:0:1");
 
     private PrivateWay() {}
 
-    /** Why a password must not go over the connection of a request; empty where nobody on the way can read it. */
+    /**
+     * Returns why a password must not be sent over the request's connection, or empty if it is safe from eavesdropping.
+     */
     static Optional<Problem> complaint(ApiRequest request) {
         String host = request.header("client");
         boolean isOwnMachine = host.startsWith("127.") || OWN_MACHINE.contains(host);

@@ -14,11 +14,15 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * Whom a change of the rules may take something from, and of what. Asks after no more than the rules name: whom a changed rule is for, and
- * for a denial whoever is allowed something that it covers. Confined to the request that it is for.
+ * Enumerates the principal and pattern pairs that an ACL change may affect. It considers only what the ACLs name: the
+ * principal of a changed ACL and, for a deny, everyone who is allowed something that it covers. Confined to its
+ * request.
  */
 final class Questions {
-    /** As many as take some ten milliseconds; there is one more when there would be more. */
+    /**
+     * The limit on checks, which take some ten milliseconds in total. One extra check signals that the limit was
+     * exceeded.
+     */
     static final int MAX = 20_000;
 
     private final AccessRules before;
@@ -27,14 +31,14 @@ final class Questions {
     private final Caller caller;
     private final Set<Question> asked = new LinkedHashSet<>();
 
-    /** What somebody may do with the resources of a pattern. */
+    /** A check of a principal's permissions on a resource pattern. */
     record Question(Caller who, ResourcePattern pattern) {}
 
     /**
-     * No questions yet.
+     * Creates an empty set of checks.
      *
-     * @param people everybody whom a rule for everybody may be about
-     * @param caller who makes the change
+     * @param people all principals that a wildcard ACL may apply to
+     * @param caller the principal that makes the change
      */
     Questions(AccessRules before, AccessRules after, Set<String> people, Caller caller) {
         this.before = before;
@@ -44,9 +48,10 @@ final class Questions {
     }
 
     /**
-     * The questions about some rules that are there only before, or only after.
+     * Returns the checks for a set of added and removed ACLs.
      *
-     * @param concernsAll whether even those whom no rule names lose something on a pattern: one without rules may be open to everybody
+     * @param concernsAll whether even principals that no ACL names lose access to a pattern; a resource without ACLs
+     *     may be open to everyone
      */
     Set<Question> about(Collection<AccessRule> changed, Predicate<ResourcePattern> concernsAll) {
         for (AccessRule rule : changed) {
@@ -62,7 +67,7 @@ final class Questions {
         return asked;
     }
 
-    /** Everybody whom the principal of a rule stands for. */
+    /** Returns all principals that an ACL's principal matches. */
     private Set<String> named(String principal) {
         if (principal.equals(AccessRule.EVERYBODY)) {
             return people;
@@ -109,7 +114,7 @@ final class Questions {
                 && (!wide.prefixed() || pattern.name().startsWith(wide.name()));
     }
 
-    /** An address from which a rule counts. */
+    /** Returns a host address that the ACL matches. */
     private static String someHost(AccessRule rule) {
         return rule.host().equals(AccessRule.ANY_HOST) ? "" : rule.host().replaceFirst("/.*", "");
     }

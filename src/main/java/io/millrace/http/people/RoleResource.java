@@ -34,7 +34,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Roles: who has them, and what a change of that takes from whom. Thread-safe because it has no state of its own. */
+/**
+ * Serves roles: their members, and the permissions that a membership change revokes. Thread-safe because it has no
+ * state of its own.
+ */
 final class RoleResource {
     private static final int CREATED = 201;
 
@@ -43,9 +46,9 @@ final class RoleResource {
     private final People people;
 
     /**
-     * The roles.
+     * Creates the resource.
      *
-     * @param access refuses changes on a node that is read-only over HTTP
+     * @param access rejects changes if the broker's HTTP API is read-only
      */
     RoleResource(AccessService access, AccessControl control, People people) {
         this.access = access;
@@ -81,7 +84,7 @@ final class RoleResource {
                 .put("acls", rules);
     }
 
-    /** The body {@code {"name": "analyst", "members": ["ann", "group:ops"]}}. */
+    /** Expects a body such as {@code {"name": "analyst", "members": ["ann", "group:ops"]}}. */
     private Future<ApiReply> create(ApiRequest request) {
         refuseWithoutControl();
         JsonFields body = request.json();

@@ -11,9 +11,9 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Which rules somebody means: all that fit every parameter of a query. Immutable. */
+/** An ACL filter that matches the ACLs satisfying every query parameter. Immutable. */
 record RuleFilter(List<Predicate<AccessRule>> parts) implements Predicate<AccessRule> {
-    /** Pattern of a filter only: every rule that is about a name, by whatever pattern. */
+    /** A filter-only pattern type that selects every ACL that applies to a name, whatever its pattern type. */
     private static final String MATCH = "MATCH";
 
     private static final String ANY = "ANY";
@@ -69,7 +69,7 @@ record RuleFilter(List<Predicate<AccessRule>> parts) implements Predicate<Access
                 && name.map(rule.pattern().name()::equals).orElse(true));
     }
 
-    /** Whether a pattern takes a name. */
+    /** Returns whether a pattern matches a name. */
     private static boolean isAbout(ResourcePattern pattern, String name) {
         return pattern.prefixed()
                 ? name.startsWith(pattern.name())

@@ -30,7 +30,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The rules about who may do what. Thread-safe because it has no state of its own. */
+/** Serves ACLs. Thread-safe because it has no state of its own. */
 final class RuleResource {
     private static final int MAX_RULES = 10_000;
 
@@ -47,9 +47,9 @@ final class RuleResource {
     private final People people;
 
     /**
-     * The rules.
+     * Creates the resource.
      *
-     * @param access refuses changes on a node that is read-only over HTTP
+     * @param access rejects changes if the broker's HTTP API is read-only
      */
     RuleResource(AccessService access, AccessControl control, People people) {
         this.access = access;
@@ -84,7 +84,10 @@ final class RuleResource {
                 ApiReply.json(page.json("acls", first, RuleWords::json).put("total", found.size())));
     }
 
-    /** The body {@code {"acls": [{"principal": "ann", "operation": "READ", "resource_type": "TOPIC", "resource_name": "orders"}]}}. */
+    /**
+     * Expects a body such as {@code {"acls": [{"principal": "ann", "operation": "READ", "resource_type": "TOPIC",
+     * "resource_name": "orders"}]}}.
+     */
     private Future<ApiReply> add(ApiRequest request) {
         refuseWithoutControl();
         JsonFields body = request.json();

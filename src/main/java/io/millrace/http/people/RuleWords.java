@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** Access rules in JSON, with Kafka's words for them; small letters and dashes mean the same. Stateless. */
+/** Converts ACLs to and from JSON, using Kafka's names. Lowercase and dashed spellings are also accepted. Stateless. */
 final class RuleWords {
     static final String LITERAL = "LITERAL";
     static final String PREFIXED = "PREFIXED";
@@ -37,7 +37,7 @@ final class RuleWords {
             .with("host", text())
             .with("permission", oneOf(ALLOW, DENY));
 
-    /** What a request has that makes rules. */
+    /** The body of a request that creates ACLs. */
     static final BodySchema RULES = object().needs("acls", BodySchema.listOf(RULE));
 
     private RuleWords() {}
@@ -57,7 +57,7 @@ final class RuleWords {
                 .put("pattern_type", pattern.prefixed() ? PREFIXED : LITERAL);
     }
 
-    /** The rule that an object of a request describes. */
+    /** Parses one ACL of a request. */
     static AccessRule rule(JsonFields fields) {
         String who = principal(fields.requiredText("principal"));
         Operation operation = one(Operation.values(), "operation", fields.requiredText("operation"));
@@ -106,14 +106,14 @@ final class RuleWords {
         return operations(kind).stream().map(Operation::name).collect(Collectors.joining(", "));
     }
 
-    /** The operations that exist for a kind of resource. */
+    /** Returns the operations that apply to a resource type. */
     static List<Operation> operations(ResourceKind kind) {
         return Arrays.stream(Operation.values())
                 .filter(operation -> (kind.operations() & operation.bit()) != 0)
                 .toList();
     }
 
-    /** A user by name, or any principal by type and name. */
+    /** Parses a bare user name, or a principal with type and name. */
     static String principal(String who) {
         int colon = who.indexOf(':');
         if (who.isBlank() || colon == 0) {
@@ -123,7 +123,7 @@ final class RuleWords {
         return PrincipalWords.read(who);
     }
 
-    /** The value that somebody means by a word. */
+    /** Parses an enum constant. */
     static <E extends Enum<E>> E one(E[] values, String field, String word) {
         String name = word(field, word, names(values));
         return Arrays.stream(values)
@@ -132,7 +132,7 @@ final class RuleWords {
                 .orElseThrow();
     }
 
-    /** One of some words, in whatever letters it comes. */
+    /** Matches one of the known values, ignoring case. */
     static String word(String field, String given, String... known) {
         String name = given.strip().replace('-', '_').toUpperCase(Locale.ROOT);
         if (!List.of(known).contains(name)) {

@@ -38,7 +38,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Users and their passwords, which are shown once and never told again. Thread-safe because it has no state of its own. */
+/**
+ * Serves users and their passwords. A password is shown once and cannot be retrieved later. Thread-safe because it has
+ * no state of its own.
+ */
 final class UserResource {
     private static final int CREATED = 201;
     private static final int MAX_NAME = 1_000;
@@ -50,9 +53,9 @@ final class UserResource {
     private final People people;
 
     /**
-     * The users.
+     * Creates the resource.
      *
-     * @param users refuses changes on a node that is read-only over HTTP, as {@code access} does
+     * @param users rejects changes if the broker's HTTP API is read-only, as does {@code access}
      */
     UserResource(Vertx vertx, UserService users, AccessService access, AccessControl control, People people) {
         this.vertx = vertx;
@@ -93,7 +96,7 @@ final class UserResource {
                         PrivateWay.complaint(request).map(Problem::detail).orElse(null))));
     }
 
-    /** What to set, where somebody gets in without being a user; null where nobody does. */
+    /** Returns config advice if unauthenticated access is possible, and otherwise null. */
     private @Nullable String advice() {
         return people.open().isEmpty()
                 ? null
@@ -112,7 +115,10 @@ final class UserResource {
         return CallerHeaders.read(request).principal().equals(People.principal(user));
     }
 
-    /** The body {@code {"name": "ann"}}: without a password one is made, and shown in this answer alone. */
+    /**
+     * Expects a body such as {@code {"name": "ann"}}. If there is no password, one is generated and returned only in
+     * this response.
+     */
     private Future<ApiReply> create(ApiRequest request) {
         refuseOpenWay(request);
         JsonFields body = request.json();
@@ -178,7 +184,10 @@ final class UserResource {
                 });
     }
 
-    /** Takes away the credentials, and with {@code acls} also the user's roles and the rules that are for it alone. */
+    /**
+     * Deletes the user's credentials. With {@code acls}, also deletes its role memberships and the ACLs that apply only
+     * to it.
+     */
     private Future<ApiReply> delete(ApiRequest request) {
         String user = known(request);
         boolean withRules = request.querySwitch("acls");
@@ -213,7 +222,7 @@ final class UserResource {
                 });
     }
 
-    /** Whether nobody could change users and rules any more without this one. */
+    /** Returns whether this is the last user who may change users and ACLs. */
     private boolean isLast(String user) {
         AccessRules rules = access.index();
         Set<String> before = people.principals(rules);

@@ -1,6 +1,6 @@
 /**
- * Who may what, over HTTP: users, their passwords, access rules, what decides about somebody, and what a change would come to. May use
- * common, http, http.access, security.access, security.login, service, service.metadata and cluster.controller.
+ * The security admin API: users, passwords, ACLs, explanations of authorization decisions, and the effects of a change.
+ * May use common, http, http.access, security.access, security.login, service, service.metadata and cluster.controller.
  */
 @NullMarked
 package io.millrace.http.people;

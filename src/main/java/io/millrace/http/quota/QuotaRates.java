@@ -9,17 +9,17 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * How much clients use of their quotas a second: the difference between two looks at the meters, smoothed, since a client that has to wait
- * comes in bursts. Nobody looks while nobody asks, so the first who asks does not hear it yet. Thread-safe because a look is one immutable
- * value; two at a time do no harm.
+ * Computes per-second quota usage from the difference between two meter samples. Rates are smoothed because throttled
+ * clients send in bursts. Samples are taken on demand, so the first request gets no rates. Thread-safe because a sample
+ * is one immutable value, and concurrent sampling is harmless.
  */
 final class QuotaRates {
     private static final double NANOS_A_SECOND = 1e9;
-    /** Questions that follow quicker hear the same. */
+    /** Requests within this interval get the same result. */
     private static final long SHORTEST_NANOS = 900_000_000L;
-    /** An earlier rate counts for less than half once it is so old. */
+    /** A previous rate of this age has less than half the weight. */
     private static final double SMOOTHING_NANOS = 10e9;
-    /** What a client did on average since an earlier look says nothing of now. */
+    /** An average over a longer interval says nothing about the current rate. */
     private static final long LONGEST_NANOS = 30_000_000_000L;
 
     private final QuotaMeters meters;
@@ -34,7 +34,7 @@ final class QuotaRates {
         this.latest = new Look(clock.nowNanos() - LONGEST_NANOS, Map.of(), Map.of());
     }
 
-    /** Has the rates of this moment. */
+    /** Returns the current rates. */
     Rates now() {
         Look before = latest;
         long nowNanos = clock.nowNanos();
@@ -48,7 +48,7 @@ final class QuotaRates {
             Share share = use.limit().share();
             totals.put(share, use.total());
             if (tookNanos < LONGEST_NANOS) {
-                // A meter is made anew for a client that was quiet for long.
+                // The meter of a long-idle client is recreated.
                 double since = Math.max(0, use.total() - before.totals().getOrDefault(share, 0.0));
                 double rate = since * NANOS_A_SECOND / tookNanos;
                 double earlier = before.rates().getOrDefault(share, rate);
@@ -59,7 +59,7 @@ final class QuotaRates {
         return new Rates(rates);
     }
 
-    /** What clients use a second. Immutable. */
+    /** Per-second usage by client. Immutable. */
     record Rates(Map<Share, Double> known) {
         Optional<Double> of(Share share) {
             return Optional.ofNullable(known.get(share));

@@ -32,10 +32,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Which quotas are set, what clients use of them, and who has to wait because of one. Thread-safe because its parts are. */
+/** Serves quotas, their usage, and the clients being throttled. Thread-safe because its dependencies are. */
 public final class QuotaResource {
     private static final String USE = "quota-use";
-    /** Clients that a node tells of: those that wait longest, then those that use most of what they may. */
+    /** The maximum number of clients that a broker reports, ordered by throttle time and then by quota utilization. */
     private static final int MAX_CLIENTS = 1_000;
 
     private static final JsonObject RATES = new JsonObject()
@@ -54,9 +54,9 @@ public final class QuotaResource {
     private final int nodeId;
 
     /**
-     * The quotas.
+     * Creates the resource.
      *
-     * @param quotas refuses changes on a node that is read-only over HTTP
+     * @param quotas rejects changes if the broker's HTTP API is read-only
      */
     public QuotaResource(QuotaMeters meters, QuotaService quotas, EveryNode nodes, Clock clock, int nodeId) {
         this.meters = meters;
@@ -95,7 +95,7 @@ public final class QuotaResource {
         return rates;
     }
 
-    /** The default has no name. */
+    /** The default entity has no name. */
     private static JsonObject names(QuotaEntity entity) {
         JsonObject names = new JsonObject();
         entity.names().forEach((subject, name) -> names.put(subject.word(), name.orElse(null)));
@@ -111,7 +111,7 @@ public final class QuotaResource {
                 .put("wait_ms", client.waitMs());
     }
 
-    /** What clients use on this node. */
+    /** Returns the quota usage on this broker. */
     private JsonArray use() {
         QuotaRates.Rates now = rates.now();
         JsonArray clients = new JsonArray();
@@ -136,7 +136,10 @@ public final class QuotaResource {
         return now.of(use.limit().share()).orElse(0.0) / use.limit().rate();
     }
 
-    /** The body {@code {"entity": {"user": "ann", "client-id": null}, "quotas": {"producer_byte_rate": 1000000}}}. */
+    /**
+     * Expects a body such as {@code {"entity": {"user": "ann", "client-id": null}, "quotas": {"producer_byte_rate":
+     * 1000000}}}.
+     */
     private Future<ApiReply> alter(ApiRequest request) {
         JsonFields body = request.json();
         List<QuotaChange.Name> names = body.settings("entity").entrySet().stream()
@@ -167,7 +170,7 @@ public final class QuotaResource {
                 });
     }
 
-    /** A quota that is there can be changed and taken away, whatever it is for. */
+    /** An existing quota can always be changed or removed, whatever its entity name. */
     private static void refuseBlanks(QuotaEntity entity) {
         entity.names().values().stream()
                 .flatMap(Optional::stream)

@@ -12,8 +12,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes records out of the batches of one partition that were read: skips what is before the offset, markers, and, for who reads
- * committed records only, those of aborted transactions. Confined to its user.
+ * Extracts the records from one partition's fetched batches. It skips records before the fetch offset, control records
+ * and, for read_committed, records of aborted transactions. Confined to its caller.
  */
 public final class BatchUnpacking {
     private final String topic;
@@ -23,9 +23,9 @@ public final class BatchUnpacking {
     private long nextOffset;
 
     /**
-     * Begins behind everything before {@code offset}.
+     * Starts at {@code offset}.
      *
-     * @param found aborted transactions are in it only for who reads committed records
+     * @param found lists aborted transactions only for read_committed
      */
     public BatchUnpacking(String topic, int partition, long offset, ReadPartition found) {
         this.topic = topic;
@@ -35,12 +35,12 @@ public final class BatchUnpacking {
         this.aborted = new AbortedProducers(found.aborted());
     }
 
-    /** The offset behind the last record that was looked at. */
+    /** Returns the offset after the last record examined. */
     public long nextOffset() {
         return nextOffset;
     }
 
-    /** Hands records over, in order, until {@code take} says that it wants no more; the one it refuses is not passed. */
+    /** Passes records to {@code take} in order until it returns false. The declined record is not consumed. */
     public void forEach(Predicate<OutgoingRecord> take) {
         ByteBuffer bytes = found.batches().duplicate();
         int position = 0;
@@ -49,7 +49,7 @@ public final class BatchUnpacking {
                 RecordBatch batch = new RecordBatch().wrap(bytes, position);
                 int sizeBytes = batch.sizeBytes();
                 if (sizeBytes < RecordBatch.HEADER_BYTES || position + sizeBytes > bytes.limit()) {
-                    return; // A batch that was cut off by the bound of the read: it comes with the next one.
+                    return; // The batch was truncated by the read limit, and the next read returns it.
                 }
                 if (!unpack(batch, take)) {
                     return;
@@ -91,7 +91,7 @@ public final class BatchUnpacking {
         return true;
     }
 
-    /** The reader's views end with the next record, and a compressed batch reuses its memory. */
+    /** The reader's views are valid only until the next record, and compressed batches reuse their buffer. */
     private static @Nullable ByteBuffer copy(@Nullable ByteBuffer view) {
         if (view == null) {
             return null;

@@ -9,19 +9,19 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** How keys and values of records stand in JSON; names and media types are those of the REST proxies for Kafka. */
+/** How record keys and values are embedded in JSON. The names and media types are those of the Kafka REST proxies. */
 public enum EmbeddedFormat {
-    /** As JSON values; the record holds their text. */
+    /** JSON values, stored as text. */
     JSON,
-    /** As base64. */
+    /** Base64-encoded bytes. */
     BINARY,
-    /** As strings; the record holds them in UTF-8. */
+    /** Strings, stored as UTF-8. */
     TEXT,
-    /** As JSON values; the record holds what their schema in Avro makes of them. */
+    /** JSON values, serialized with an Avro schema. */
     AVRO,
-    /** As JSON values; the record holds what their schema in Protobuf makes of them. */
+    /** JSON values, serialized with a Protobuf schema. */
     PROTOBUF,
-    /** As JSON values that fit a JSON Schema; the record holds their text, with the schema's id in front. */
+    /** JSON values that conform to a JSON Schema, stored as text prefixed with the schema ID. */
     JSONSCHEMA;
 
     /** The media type of records in this format. */
@@ -29,24 +29,24 @@ public enum EmbeddedFormat {
         return "application/vnd.kafka." + lowerName() + ".v2+json";
     }
 
-    /** Whether records name a schema, which says what their bytes are. */
+    /** Returns whether records in this format refer to a schema. */
     public boolean hasSchema() {
         return this == AVRO || this == PROTOBUF || this == JSONSCHEMA;
     }
 
-    /** As clients name it: {@code json}, {@code binary}, {@code avro} and so on. */
+    /** Returns the name that clients use: {@code json}, {@code binary}, {@code avro} and so on. */
     public String lowerName() {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** The format by its name, if there is one. */
+    /** Returns the format with this name, if any. */
     public static Optional<EmbeddedFormat> find(String name) {
         return Arrays.stream(values())
                 .filter(format -> format.lowerName().equals(name))
                 .findFirst();
     }
 
-    /** The format by its name. */
+    /** Returns the format with this name. */
     public static EmbeddedFormat named(String name) {
         return find(name)
                 .orElseThrow(() -> new RequestRefused(
@@ -55,7 +55,7 @@ public enum EmbeddedFormat {
                                 + "'. Valid values: json, binary, text, avro, protobuf, jsonschema."));
     }
 
-    /** The format of records in a body; plain JSON means {@link #JSON}. */
+    /** Returns the format for a body's media type. Plain JSON means {@link #JSON}. */
     public static EmbeddedFormat ofBody(String mediaType) {
         for (EmbeddedFormat format : values()) {
             if (format.mediaType().equals(mediaType)) {
@@ -70,7 +70,7 @@ public enum EmbeddedFormat {
                 "Records cannot be sent as '" + mediaType + "'. Use " + mediaTypes() + ".");
     }
 
-    /** All media types, for a sentence. */
+    /** Lists all media types, for error messages. */
     public static String mediaTypes() {
         String all = Arrays.stream(values()).map(EmbeddedFormat::mediaType).collect(Collectors.joining(", "));
         int last = all.lastIndexOf(", ");

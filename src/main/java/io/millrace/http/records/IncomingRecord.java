@@ -7,10 +7,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A record that a client sent. Its buffers are slices of the request where the format allows it.
+ * A record sent by a client. Its buffers are slices of the request if the format allows it.
  *
- * @param partition where the client chose one
- * @param timestampMs {@link #NOW} where the client gave none
+ * @param partition the partition, if the client specified one
+ * @param timestampMs {@link #NOW} if the client specified none
  */
 public record IncomingRecord(
         Optional<Integer> partition,
@@ -18,10 +18,10 @@ public record IncomingRecord(
         @Nullable ByteBuffer key,
         @Nullable ByteBuffer value,
         List<RecordHeader> headers) {
-    /** Stands for the time at which the record is taken. */
+    /** Selects the time at which the broker accepts the record. */
     public static final long NOW = -1;
 
-    /** Bytes of key and value. */
+    /** Returns the combined size of the key and value. */
     int sizeBytes() {
         return (key == null ? 0 : key.remaining()) + (value == null ? 0 : value.remaining());
     }

@@ -15,29 +15,31 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The one spelling of a JSON key, so that equal keys get the same bytes, and by that the same partition and one survivor of a
- * compaction. It is that of the Strimzi bridge, whose producers and ours may write to one topic. Stateless.
+ * Canonicalizes JSON keys, so that equal keys have the same bytes, map to the same partition and compact together. The
+ * canonical form is the Strimzi bridge's, because both may produce to the same topic. Stateless.
  *
- * <p>No blanks between tokens; no escapes but for quotes, backslashes, control characters, and characters beyond U+FFFF, which are
- * two of them; numbers with a fraction or an exponent as Java prints a double; of fields with the same name the last value, at the
- * place of the first.
+ * <p>There is no whitespace between tokens. Only quotes, backslashes, control characters and characters above U+FFFF
+ * (as surrogate pairs) are escaped. Numbers with a fraction or an exponent are printed as Java doubles. A duplicate
+ * field keeps its first position and its last value.
  */
 final class JsonKey {
     private static final int FIRST_OF_FOUR_BYTES = 0xF0;
 
-    /** Java 17 prints some doubles with more digits than later versions; this does it alike on all of them. */
+    /**
+     * Java 17 prints some doubles with more digits than later versions. This writer behaves the same on all of them.
+     */
     private static final JsonFactory JSON = JsonFactory.builder()
             .enable(StreamWriteFeature.USE_FAST_DOUBLE_WRITER)
             .build();
 
     private JsonKey() {}
 
-    /** The spelling of a key that is valid JSON; most are spelled so already and returned as they are. */
+    /** Returns the canonical form of a valid JSON key. Most keys are already canonical and are returned unchanged. */
     static ByteBuffer spelled(ByteBuffer json) throws IOException {
         return isPlain(json) ? json : rewritten(json);
     }
 
-    /** Whether this is a string without escapes, or a number of digits alone. */
+    /** Returns whether this is a string without escapes or a number with only digits. */
     private static boolean isPlain(ByteBuffer json) {
         boolean string = json.get(json.position()) == '"';
         for (int at = json.position(); at < json.limit(); at++) {
@@ -63,7 +65,7 @@ final class JsonKey {
         return ByteBuffer.wrap(bytes.toByteArray());
     }
 
-    /** Nothing is nested deeper than the parser allows. */
+    /** The parser's nesting limit bounds the recursion. */
     private static @Nullable Object read(JsonParser parser) throws IOException {
         JsonToken token = parser.currentToken();
         return switch (token) {

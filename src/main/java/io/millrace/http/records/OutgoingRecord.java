@@ -5,7 +5,10 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A record that was read, with where it was. Immutable by convention: nobody moves or writes the buffers. */
+/**
+ * A fetched record with its topic, partition and offset. Immutable by convention: the buffers' positions and contents
+ * are never changed.
+ */
 public record OutgoingRecord(
         String topic,
         int partition,

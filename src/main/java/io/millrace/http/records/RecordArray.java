@@ -2,7 +2,7 @@ package io.millrace.http.records;
 
 import io.vertx.core.buffer.Buffer;
 
-/** A JSON array of records that ends before it grows over a bound, but holds one record at least. Confined to its user. */
+/** Builds a size-limited JSON array of records. The first record is always accepted. Confined to its caller. */
 public final class RecordArray {
     private final RecordWriter writer;
     private final int maxBytes;
@@ -14,12 +14,12 @@ public final class RecordArray {
         this.maxBytes = maxBytes;
     }
 
-    /** Adds a record; false when there is no room for it. */
+    /** Adds a record. Returns false if it does not fit. */
     public boolean add(OutgoingRecord record) {
         return add(record, RecordWriter.NOT_COUNTED);
     }
 
-    /** Adds a record that was delivered so often to a share group. */
+    /** Adds a record with its share group delivery count. */
     public boolean add(OutgoingRecord record, int deliveries) {
         Buffer text = writer.write(record, deliveries);
         if (count > 0 && json.length() + text.length() > maxBytes) {
@@ -37,7 +37,7 @@ public final class RecordArray {
         return count;
     }
 
-    /** The whole array. */
+    /** Closes the array and returns it. */
     public Buffer end() {
         return json.appendByte((byte) ']');
     }

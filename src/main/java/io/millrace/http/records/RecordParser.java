@@ -23,27 +23,27 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads records from JSON without making trees of it: JSON values stay slices of the text, so that nothing of them is changed, be it
- * the last digit of a number. Equal keys get one spelling, {@link JsonKey}. Stateless.
+ * Parses records from JSON without building a tree. JSON values remain slices of the input, so they are preserved
+ * exactly, down to the last digit of a number. Keys are canonicalized by {@link JsonKey}. Stateless.
  */
 public final class RecordParser {
-    /** Records of one request that is no stream. */
+    /** The maximum number of records in a non-streaming request. */
     static final int MAX_RECORDS = 100_000;
 
-    /** Without a pool of buffers: finding one for each line costs more than the few that a line needs. */
+    /** No buffer pool: acquiring a pooled buffer for each line costs more than the few allocations it saves. */
     private static final JsonFactory JSON = JsonFactory.builder()
             .recyclerPool(JsonRecyclerPools.nonRecyclingPool())
             .build();
 
-    /** Clients of Confluent's proxy write these as null where records need no schema. */
+    /** Clients of Confluent's REST proxy send these as null for records without a schema. */
     private static final Set<String> SCHEMAS = Set.of("key_schema", "key_schema_id", "value_schema", "value_schema_id");
 
     private RecordParser() {}
 
     /**
-     * The records of a body {@code {"records": [...]}}.
+     * Parses a body of the form {@code {"records": [...]}}.
      *
-     * @param valuesNeeded whether a record without a value is refused, or taken as one with null
+     * @param valuesNeeded whether a record without a value is rejected instead of getting a null value
      */
     public static List<IncomingRecord> records(byte[] body, EmbeddedFormat format, boolean valuesNeeded) {
         try (JsonParser parser = JSON.createParser(body)) {
@@ -96,9 +96,9 @@ public final class RecordParser {
     }
 
     /**
-     * The record that one line consists of.
+     * Parses one line as a record.
      *
-     * @param number that of the line, for whoever looks for what is wrong in it
+     * @param number the line number, for error messages
      */
     public static IncomingRecord line(byte[] bytes, int from, int length, EmbeddedFormat format, long number) {
         try (JsonParser parser = JSON.createParser(bytes, from, length)) {
@@ -111,7 +111,7 @@ public final class RecordParser {
         }
     }
 
-    /** Reads the object that the parser stands on; {@code from} is where the parser's bytes begin in {@code bytes}. */
+    /** Parses the parser's current object. {@code from} is the offset of the parser's input in {@code bytes}. */
     private static IncomingRecord record(
             JsonParser parser, byte[] bytes, int from, EmbeddedFormat format, boolean valueNeeded, long firstLine)
             throws IOException {
@@ -183,7 +183,7 @@ public final class RecordParser {
                 format == EmbeddedFormat.TEXT ? text.getBytes(StandardCharsets.UTF_8) : base64(text, field));
     }
 
-    /** A number ends where something else begins, which may be behind a blank. */
+    /** A number ends at the next token, so its range may include trailing whitespace. */
     private static int trimmed(byte[] bytes, int start, int end) {
         int trimmed = end;
         while (trimmed > start && isBlank(bytes[trimmed - 1])) {

@@ -3,8 +3,9 @@ package io.millrace.http.records;
 import java.nio.ByteBuffer;
 
 /**
- * Chooses partitions as Kafka's Java producer does: by the murmur2 hash of the key, so that a key goes where it goes with other
- * clients. Stateless; records without a key go to one partition for each batch, which the caller moves on.
+ * Partitions records by the murmur2 hash of the key, like Kafka's Java producer, so that a key maps to the same
+ * partition as with other clients. Stateless; the caller rotates records without a key to a new partition for each
+ * batch.
  */
 public final class RecordPartitioner {
     private static final int SEED = 0x9747b28c;
@@ -18,7 +19,7 @@ public final class RecordPartitioner {
         return (hash(key) & 0x7fffffff) % partitionCount;
     }
 
-    /** Austin Appleby's MurmurHash2 in 32 bits, with the seed that Kafka chose. */
+    /** Austin Appleby's 32-bit MurmurHash2, with Kafka's seed. */
     static int hash(ByteBuffer key) {
         int start = key.position();
         int length = key.remaining();

@@ -20,20 +20,20 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Puts records that came over HTTP into partitions: chooses partitions, makes batches, appends them with acks=all. Thread-safe
- * because its only state is an atomic count.
+ * Produces records received over HTTP: partitions them, builds batches and appends them with acks=all. Thread-safe
+ * because its only state is an atomic counter.
  */
 public final class RecordProducer {
     private static final short ACKS_ALL = -1;
     private static final int TIMEOUT_MS = 30_000;
     private static final int MAX_BATCH_BYTES = 512 << 10;
-    /** What a record takes in a batch beside its key, value and headers, at most. */
+    /** The maximum size of a record in a batch, excluding its key, value and headers. */
     private static final int RECORD_OVERHEAD_BYTES = 100;
 
     private final RoutedAppends appends;
     private final ConfigService configs;
     private final Clock clock;
-    /** Moves records without keys on to another partition with every request. */
+    /** Rotates records without a key to a different partition with each request. */
     private final AtomicInteger turn = new AtomicInteger();
 
     public RecordProducer(RoutedAppends appends, ConfigService configs, Clock clock) {
@@ -42,11 +42,11 @@ public final class RecordProducer {
         this.clock = clock;
     }
 
-    /** Where a record ended up. Immutable. */
+    /** The partition and offset of a produced record. Immutable. */
     public record Placed(int partition, long offset) {}
 
     /**
-     * Appends records to a topic; each has an outcome, in the same order.
+     * Appends records to a topic, and returns one outcome per record in the same order.
      *
      * <p>Records of one call that go to the same partition keep their order.
      */
@@ -84,7 +84,7 @@ public final class RecordProducer {
             bytes += record.sizeBytes() + RECORD_OVERHEAD_BYTES;
             keyed |= record.key() != null;
         }
-        long ofOne = keyed ? 2 * bytes / (partitions + 1) : bytes; // Some partitions get more than their share.
+        long ofOne = keyed ? 2 * bytes / (partitions + 1) : bytes; // Some partitions get more than the average.
         return (int) Math.min(MAX_BATCH_BYTES, ofOne);
     }
 
@@ -96,7 +96,7 @@ public final class RecordProducer {
                         : RecordPartitioner.ofKey(key, topic.partitions().size()));
     }
 
-    /** The next partition that has a leader; any when none has. */
+    /** Returns the next partition that has a leader, or any partition if none has. */
     private int nextKeyless(TopicRegistration topic) {
         int count = topic.partitions().size();
         int first = Math.floorMod(turn.getAndIncrement(), count);
@@ -109,14 +109,14 @@ public final class RecordProducer {
         return first;
     }
 
-    /** The batches of one call on their way. Confined to the call. */
+    /** The in-flight batches of one call. Confined to the call. */
     private static final class Batches {
         private final TopicRegistration topic;
         private final @Nullable Outcome<Placed>[] outcomes;
         private final List<Batch> closed = new ArrayList<>();
         private final @Nullable Batch[] open;
         private int maxBytes;
-        /** Of a batch, when records spread evenly over the partitions; those without keys all go to one. */
+        /** The expected batch size if records are spread evenly. Records without a key all go to one partition. */
         private int expectedBytes;
 
         Batches(TopicRegistration topic, int recordCount) {
@@ -164,13 +164,13 @@ public final class RecordProducer {
             return List.copyOf(Arrays.asList(outcomes));
         }
 
-        @SuppressWarnings("unchecked") // An array of a generic type can be made no other way.
+        @SuppressWarnings("unchecked") // There is no other way to create a generic array.
         private static @Nullable Outcome<Placed>[] newArray(int size) {
             return (Outcome<Placed>[]) new Outcome<?>[size];
         }
     }
 
-    /** A batch for one partition, and the places of its records in the call. Confined to the call. */
+    /** A batch for one partition, and the indexes of its records in the call. Confined to the call. */
     private static final class Batch {
         private final int partition;
         private final RecordBatchBuilder builder;

@@ -11,7 +11,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The records of a {@link RecordArray}, each as its own JSON, without changing a byte of it. Stateless. */
+/** Splits a {@link RecordArray} into the JSON of its individual records, byte for byte. Stateless. */
 public final class RecordTexts {
     private static final JsonFactory JSON = new JsonFactory();
 

@@ -16,12 +16,12 @@ import java.util.Base64;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes records as JSON, one array of them or one by one. Confined to its user.
+ * Writes records as JSON, individually or as an array. Confined to its caller.
  *
- * <p>JSON keys and values are written as the text they are, so that 64-bit integers keep every digit.
+ * <p>JSON keys and values are written verbatim, so that 64-bit integers keep every digit.
  */
 public final class RecordWriter {
-    /** Stands for a record of which nobody counts how often it was delivered. */
+    /** The delivery count of a record whose deliveries are not tracked. */
     static final int NOT_COUNTED = 0;
 
     private static final JsonFactory JSON = new JsonFactory();
@@ -33,12 +33,12 @@ public final class RecordWriter {
         this.format = format;
     }
 
-    /** One record as an object. */
+    /** Writes one record as a JSON object. */
     public Buffer write(OutgoingRecord record) {
         return write(record, NOT_COUNTED);
     }
 
-    /** The same with the number of its deliveries. */
+    /** Writes one record with its delivery count. */
     Buffer write(OutgoingRecord record, int deliveries) {
         bytes.reset();
         try (JsonGenerator json = JSON.createGenerator(bytes)) {

@@ -1,7 +1,7 @@
 /**
- * Records between JSON and Kafka's batches: the embedded formats, reading and writing of records, the choice of a partition,
- * producing and reading over {@code http.cluster}. May depend on http, http.cluster, service, cluster, record, storage values and
- * common.
+ * Converts records between JSON and Kafka record batches: embedded formats, parsing and writing, partitioning, and
+ * producing and fetching over {@code http.cluster}. May depend on http, http.cluster, service, cluster, record, storage
+ * values and common.
  */
 @NullMarked
 package io.millrace.http.records;

@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Registers schemas and deletes them, on the node that leads the registry. Thread-safe because it has no mutable state. */
+/** Registers and deletes schemas on the registry leader. Thread-safe because it has no mutable state. */
 final class ChangeResource {
     private final SchemaService schemas;
     private final Registrations registrations;
@@ -40,7 +40,7 @@ final class ChangeResource {
     }
 
     void addTo(RegistryRoutes routes) {
-        // Serializers register what they have at each start: where it is there already, that is a question.
+        // Serializers register their schemas at every start. For an existing schema, that is only a lookup.
         routes.ask(
                         "/subjects/{subject}/versions",
                         SubjectAccess.toSubject(WRITE),
@@ -60,7 +60,7 @@ final class ChangeResource {
                         "permanent");
     }
 
-    /** Registers a schema as if a client had sent it. */
+    /** Registers a schema as if a client had requested it. */
     Future<ApiReply> register(String subject, JsonObject schema) {
         return registered(new ApiRequest(
                 HttpMethod.POST,
@@ -71,7 +71,7 @@ final class ChangeResource {
                 schema.toBuffer()));
     }
 
-    /** A schema that is there already, as for most producers that start, is found without the leader. */
+    /** An existing schema, the usual case for a starting producer, is found without contacting the leader. */
     private Future<ApiReply> registered(ApiRequest request) {
         SubjectName subject = RegistryRequest.subject(request);
         Map<String, @Nullable Object> body = RegistryRequest.body(request);
@@ -88,7 +88,7 @@ final class ChangeResource {
                 .map(content -> SchemaJson.reply(SchemaJson.registered(version.id(), version.version(), content)));
     }
 
-    /** Where nothing may be registered, what is there already is found however it is written. */
+    /** If registration is not allowed, an existing schema is still found regardless of its formatting. */
     private Future<ApiReply> found(ApiRequest request, SubjectName subject, SchemaContent content) {
         return schemas.current()
                 .compose(view -> schemas.find(subject, content, RegistryRequest.isOn(request, "normalize"), false))

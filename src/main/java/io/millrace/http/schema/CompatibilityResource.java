@@ -19,7 +19,7 @@ import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Optional;
 
-/** Whether a schema could be registered, without doing it. Thread-safe because it has no mutable state. */
+/** Tests a schema's compatibility without registering it. Thread-safe because it has no mutable state. */
 final class CompatibilityResource {
     private final SchemaService schemas;
     private final Registrations registrations;
@@ -46,7 +46,7 @@ final class CompatibilityResource {
                         "verbose");
     }
 
-    /** With those versions that would count if it were registered. */
+    /** Tests against the versions that a registration would be checked against. */
     private Future<ApiReply> withAll(ApiRequest request) {
         SubjectName subject = RegistryRequest.subject(request);
         SchemaContent content =

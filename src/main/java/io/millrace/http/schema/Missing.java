@@ -4,7 +4,9 @@ import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRefused;
 import io.millrace.service.schema.RegistryView;
 
-/** Says that there is no such thing, or that nobody can say so at the moment. Stateless. */
+/**
+ * Builds the registry's errors for a resource that does not exist, or whose existence is currently unknown. Stateless.
+ */
 final class Missing {
     private Missing() {}
 

@@ -15,9 +15,9 @@ import io.vertx.core.Vertx;
 import java.util.Set;
 
 /**
- * Brings what changes the registry to the node that leads it, from any node, and looks for the next leader when that one is gone. The
- * answer leaves this node when its own copy knows of the change, so that a client finds here what it has done here. Thread-safe
- * because it has no mutable state.
+ * Forwards registry writes from any broker to the registry leader, and retries on a leader change. The response is held
+ * until the local replica has applied the write, so that clients read their own writes. Thread-safe because it has no
+ * mutable state.
  */
 final class RegistryLeader {
     private static final long ATTEMPT_MS = 10_000;
@@ -37,10 +37,10 @@ final class RegistryLeader {
     }
 
     /**
-     * A handler whose requests the leader answers.
+     * Returns a handler whose requests run on the leader.
      *
-     * @param name of the handler, the same on every node
-     * @param repeatable whether a request that may have been done can simply be sent again
+     * @param name the handler name, which is the same on every broker
+     * @param repeatable whether a request with an unknown outcome is safe to retry
      */
     ApiHandler byLeader(String name, boolean repeatable, ApiHandler handler) {
         forwarded.register(name, handler);
@@ -85,13 +85,13 @@ final class RegistryLeader {
         return over.future();
     }
 
-    /** What has become of a request. */
+    /** The outcome of a forwarded request. */
     private enum Fate {
-        /** The leader has answered, whatever it said. */
+        /** The leader responded, with a result or an error. */
         ANSWERED,
-        /** There was no leader, or the node that was asked does not lead any more. */
+        /** There was no leader, or the broker was no longer the leader. */
         NOT_DONE,
-        /** The leader may have done it, and could not say so. */
+        /** The leader may have applied the request, but no response arrived. */
         UNKNOWN;
 
         private static final Set<Integer> CODES_NOT_DONE =

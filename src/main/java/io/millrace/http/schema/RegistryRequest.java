@@ -21,8 +21,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What requests to the registry have in common. Lenient where Confluent's registry is: switches in any letter case, fields and
- * parameters that nobody knows. Stateless.
+ * Parses the common parts of registry requests. It is as lenient as Confluent's registry: booleans are
+ * case-insensitive, and unknown fields and parameters are ignored. Stateless.
  */
 final class RegistryRequest {
     private static final int LATEST = -1;
@@ -45,17 +45,17 @@ final class RegistryRequest {
         return subject;
     }
 
-    /** The subject, the context, or without either the registry, that a request for settings is about. */
+    /** Returns the scope of a config request: a subject, a context or the whole registry. */
     static SubjectName scope(ApiRequest request) {
         return SubjectAccess.scope(request.path());
     }
 
-    /** The context that the address of a client leads into. */
+    /** Returns the context that the client's base URL selects. */
     static SubjectName context(ApiRequest request) {
         return SubjectAccess.context(request.path());
     }
 
-    /** A version in the path; {@code latest} is empty. */
+    /** Returns the version in the path, or empty for {@code latest}. */
     static Optional<Integer> version(ApiRequest request) {
         String text = request.pathParameter("version").strip();
         if (text.toLowerCase(Locale.ROOT).equals("latest")) {
@@ -67,14 +67,14 @@ final class RegistryRequest {
                 return version == LATEST ? Optional.empty() : Optional.of(version);
             }
         } catch (NumberFormatException notANumber) {
-            // Said below.
+            // Reported below.
         }
         throw new RequestRefused(
                 ProblemCode.INVALID_VERSION,
                 "Invalid version '" + text + "'. It must be a positive integer or latest.");
     }
 
-    /** An id in the path. */
+    /** Returns the schema ID in the path. */
     static int id(ApiRequest request) {
         try {
             return Integer.parseInt(request.pathParameter("id").strip());
@@ -91,7 +91,7 @@ final class RegistryRequest {
                 .orElse(false);
     }
 
-    /** Properties in the query, whose names and values come as parameters that are there several times. */
+    /** Returns the properties in the query, whose names and values are repeated parameters. */
     static Map<String, String> properties(ApiRequest request) {
         List<String> names = all(request, "key");
         List<String> values = all(request, "value");
@@ -113,7 +113,7 @@ final class RegistryRequest {
                         .toList();
     }
 
-    /** The part of a list that was asked for. */
+    /** Returns the requested page of a list. */
     static <T> List<T> page(ApiRequest request, List<T> all) {
         int offset = number(request, "offset", 0);
         int limit = number(request, "limit", -1);
@@ -131,7 +131,7 @@ final class RegistryRequest {
         }
     }
 
-    /** The object that the body is. */
+    /** Parses the body as a JSON object. */
     static Map<String, @Nullable Object> body(ApiRequest request) {
         try {
             return request.body().length() == 0
@@ -144,7 +144,7 @@ final class RegistryRequest {
         }
     }
 
-    /** What is to be registered: metadata and rules alone are meant for the schema that is there already. */
+    /** Returns the content to register. Metadata and rules without a schema apply to the existing schema. */
     static SchemaContent registration(Map<String, @Nullable Object> body) {
         boolean hasNone =
                 body.get("schema") == null || body.get("schema").toString().isBlank();
@@ -188,7 +188,7 @@ final class RegistryRequest {
         return SchemaAttachments.ruleSet(field, body.get(field));
     }
 
-    /** A number that may be given in a body; 0 where it is not. */
+    /** Returns an optional number in the body, or 0 if it is absent. */
     static int number(Map<String, @Nullable Object> body, String name) {
         return body.get(name) instanceof Number number ? Math.max(0, number.intValue()) : 0;
     }

@@ -12,8 +12,8 @@ import io.millrace.schema.CompatibilityLevel;
 import java.util.Arrays;
 
 /**
- * Adds the routes of the registry to a table, each once more below {@code /contexts/{context}}: that is how clients that know nothing
- * of contexts are sent into one, by their base address. Confined to the start of the node.
+ * Adds each registry route to a table twice, the second time under {@code /contexts/{context}}. That lets clients
+ * without context support select a context through their base URL. Confined to broker startup.
  */
 final class RegistryRoutes {
     private static final String IN_CONTEXT = "/contexts/{context}";
@@ -71,7 +71,7 @@ final class RegistryRoutes {
         return this;
     }
 
-    /** A question that comes as a POST, or what knows itself that it is refused on a read-only node. */
+    /** Adds a POST route that is read-only, or that rejects changes itself on a read-only broker. */
     RegistryRoutes ask(String path, Needs needs, BodySchema body, ApiHandler handler, String... query) {
         routes.post(path, needs, handler, query).takes(body).inRegistry().asking();
         routes.post(IN_CONTEXT + path, needs, handler, query)

@@ -10,9 +10,14 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Settings as a request names them. Whatever nothing here would follow is refused: who gets 200 relies on it. */
+/**
+ * Parses the registry configs in a request. Unsupported configs are rejected, because a client that gets 200 relies on
+ * them.
+ */
 final class RequestedSettings {
-    /** Requests name the level so, records and answers to questions as {@link RegistrySettings#COMPATIBILITY}. */
+    /**
+     * The field name of the level in updates. Records and read responses use {@link RegistrySettings#COMPATIBILITY}.
+     */
     static final String LEVEL_IN_REQUESTS = "compatibility";
 
     private static final List<String> FOLLOWED = List.of(
@@ -24,7 +29,10 @@ final class RequestedSettings {
             "defaultRuleSet",
             "overrideRuleSet");
 
-    /** Settings of Confluent's registry that clients send although they ask for nothing, with what holds here anyway. */
+    /**
+     * Configs of Confluent's registry that clients send by default, with the values that match this registry's
+     * behavior.
+     */
     private static final Map<String, String> USUAL = Map.of(
             "alias", "",
             "aliasForDeks", "",
@@ -35,7 +43,7 @@ final class RequestedSettings {
 
     private RequestedSettings() {}
 
-    /** What is to be changed, by the names that records have; null ends a setting, also one that is not known here. */
+    /** Returns the changes, keyed by the names used in records. Null removes a config, even an unknown one. */
     static Map<String, @Nullable Object> of(Map<String, @Nullable Object> body) {
         Map<String, @Nullable Object> changes = new LinkedHashMap<>(body);
         if (changes.containsKey(LEVEL_IN_REQUESTS)) {

@@ -4,11 +4,11 @@ import io.millrace.coordinator.schema.Ruling;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRefused;
 
-/** What the registry says no with, in the codes that its clients know; the only place where one becomes the other. */
+/** Maps registry rejections to the error codes that its clients expect. This is the only place that does so. */
 final class Rulings {
     private Rulings() {}
 
-    /** What was granted; a denial is thrown, to be answered by whoever called the resource. */
+    /** Returns a successful result or throws the rejection, which the resource's caller turns into a response. */
     static <T> T valueOf(Ruling<T> ruling) {
         if (ruling instanceof Ruling.Granted<T> granted) {
             return granted.value();

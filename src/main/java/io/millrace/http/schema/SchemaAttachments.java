@@ -7,13 +7,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Metadata and rule sets as requests bring them. Nothing here acts on them, but serializers read them with every schema and fail at
- * another shape, so that one wrong registration would stop all consumers.
+ * Validates the metadata and rule sets in requests. The broker does not act on them, but serializers parse them with
+ * every schema and fail on an unexpected structure. One invalid registration could therefore stop all consumers.
  */
 final class SchemaAttachments {
     private SchemaAttachments() {}
 
-    /** Metadata from the field of a body, or null where it says none. */
+    /** Parses the metadata in a body field. Returns null if there is none. */
     static @Nullable Map<String, @Nullable Object> metadata(String field, @Nullable Object value) {
         Map<String, @Nullable Object> metadata = object(field, value);
         if (metadata != null) {
@@ -27,7 +27,7 @@ final class SchemaAttachments {
         return metadata;
     }
 
-    /** A rule set from the field of a body, or null where it says none. */
+    /** Parses the rule set in a body field. Returns null if there is none. */
     static @Nullable Map<String, @Nullable Object> ruleSet(String field, @Nullable Object value) {
         Map<String, @Nullable Object> ruleSet = object(field, value);
         if (ruleSet != null) {
@@ -39,7 +39,7 @@ final class SchemaAttachments {
         return ruleSet;
     }
 
-    @SuppressWarnings("unchecked") // JsonTree makes no other maps.
+    @SuppressWarnings("unchecked") // JsonTree creates only maps of this type.
     private static @Nullable Map<String, @Nullable Object> object(String place, @Nullable Object value) {
         if (value == null || value instanceof Map<?, ?>) {
             return (Map<String, @Nullable Object>) value;

@@ -21,11 +21,11 @@ import java.util.UUID;
 import java.util.function.Function;
 
 /**
- * What ids stand for. An id that is known here is answered at once, since it never stands for anything else; for another one the copy
- * catches up first. Thread-safe because it has no mutable state.
+ * Looks up schemas by ID. A locally known ID is served immediately because it is immutable. For an unknown ID, the
+ * local replica catches up first. Thread-safe because it has no mutable state.
  */
 final class SchemaIdResource {
-    /** Texts in one answer. */
+    /** The maximum number of schemas in one response. */
     private static final int MAX_SCHEMAS = 1_000;
 
     private static final int MAX_CHARS = 16 << 20;
@@ -101,8 +101,8 @@ final class SchemaIdResource {
     }
 
     /**
-     * What an id stands for in the context of the subject that the query names, or in that of the address. Clients that know nothing of
-     * contexts name a subject without one: where another context has it with this id, that is what they mean.
+     * Resolves an ID in the context of the subject in the query, or else in the context of the URL. Clients without
+     * context support send an unqualified subject, so another context matches if it has that subject with this ID.
      */
     private List<SchemaVersion> meant(ApiRequest request, SchemaCatalog catalog, int id) {
         SubjectName context = RegistryRequest.context(request);
@@ -127,7 +127,7 @@ final class SchemaIdResource {
                 .toList();
     }
 
-    /** Whoever may see one of the subjects of an id may have its schema. */
+    /** A caller who may see any subject of an ID may read its schema. */
     private List<SchemaVersion> seen(ApiRequest request, List<SchemaVersion> versions) {
         return versions.stream()
                 .filter(version -> SubjectAccess.sees(request.rights(), version.subject()))
@@ -137,7 +137,7 @@ final class SchemaIdResource {
     private <T> Future<T> withId(ApiRequest request, Function<List<SchemaVersion>, T> answer) {
         int id = RegistryRequest.id(request);
         List<SchemaVersion> known = meant(request, schemas.catalog(), id);
-        // Where a subject is named that does not have the id as far as is known here, that may be news.
+        // If the named subject does not have this ID locally, the local replica may be stale.
         boolean isSure = request.queryParameter("subject")
                 .map(SubjectName::of)
                 .filter(subject -> !subject.isContext())
@@ -179,7 +179,7 @@ final class SchemaIdResource {
                         .map(content -> SchemaJson.raw(content.text())));
     }
 
-    /** Who uses an id is news, other than what it stands for. */
+    /** The subjects that use an ID can change, unlike its schema. */
     private Future<List<SchemaVersion>> places(ApiRequest request) {
         return schemas.current()
                 .compose(view -> withId(

@@ -12,7 +12,7 @@ import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.UUID;
 
-/** Schemas as answers show them: without fields that are empty, and without the type where it is Avro. Stateless. */
+/** Renders schemas as JSON, omitting empty fields and the type if it is Avro. Stateless. */
 final class SchemaJson {
     private SchemaJson() {}
 
@@ -20,12 +20,12 @@ final class SchemaJson {
         return ApiReply.of(200, MediaTypes.SCHEMA_REGISTRY, Json.encodeToBuffer(json));
     }
 
-    /** A text as it is, for who saves it into a file. */
+    /** Returns the schema text verbatim, for saving to a file. */
     static ApiReply raw(String text) {
         return ApiReply.of(200, MediaTypes.SCHEMA_REGISTRY, Buffer.buffer(text));
     }
 
-    /** A version with everything about it. */
+    /** Renders a version with all its details. */
     static JsonObject version(SchemaVersion version, SchemaContent content) {
         JsonObject json = new JsonObject()
                 .put("subject", version.subject().toString())
@@ -35,12 +35,12 @@ final class SchemaJson {
         return version.deleted() ? json.put("deleted", true) : json;
     }
 
-    /** What an id stands for. */
+    /** Renders the schema of an ID. */
     static JsonObject content(SchemaVersion version, SchemaContent content) {
         return content(version.guid(), content);
     }
 
-    /** A schema that has just been registered, or was before. */
+    /** Renders the result of registering a new or existing schema. */
     static JsonObject registered(int id, int version, SchemaContent content) {
         return new JsonObject().put("id", id).put("version", version).mergeIn(content(content.guid(), content));
     }
@@ -62,7 +62,7 @@ final class SchemaJson {
         return json.put("schema", content.text());
     }
 
-    /** Places of a schema. */
+    /** Renders the subjects and versions that use a schema. */
     static JsonArray places(List<SchemaVersion> versions) {
         JsonArray places = new JsonArray();
         versions.forEach(version -> places.add(

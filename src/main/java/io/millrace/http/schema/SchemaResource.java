@@ -28,11 +28,11 @@ public final class SchemaResource {
     private final String version;
 
     /**
-     * The registry of a node.
+     * Creates the resource.
      *
-     * @param readOnly whether nothing may be registered through this node
-     * @param clusterId by which clients tell one registry from another
-     * @param version of this program
+     * @param readOnly whether this broker rejects registrations
+     * @param clusterId identifies this registry to clients
+     * @param version the broker version
      */
     public SchemaResource(
             Vertx vertx,
@@ -63,14 +63,14 @@ public final class SchemaResource {
         addWhatClientsAskFirst(routes);
     }
 
-    /** Registers a schema for who sends it with records, unless it is there already; gives its id. */
+    /** Registers an inline schema of a produce request unless it already exists, and returns its ID. */
     public Future<Integer> register(String subject, SchemaType type, String text) {
         return changes.register(
                         subject, new JsonObject().put("schemaType", type.name()).put("schema", text))
                 .map(SchemaResource::registeredId);
     }
 
-    /** What the leader refuses comes as its answer, and is refused here in the same words. */
+    /** The leader's error response is rethrown with the same message. */
     private static int registeredId(ApiReply reply) {
         JsonObject said = reply.body().toJsonObject();
         if (reply.status() / 100 != 2) {

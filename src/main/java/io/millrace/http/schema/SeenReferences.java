@@ -17,13 +17,14 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * References as far as a caller may follow them: one to a subject that the caller may not see leads nowhere, as one to a subject that is not
- * there. So nobody reads a hidden schema through another one, or keeps its owner from deleting it. Stateless.
+ * Authorizes schema references. A reference to a subject that the caller may not see is treated like a reference to a
+ * missing subject. A caller therefore cannot read a hidden schema through another one, or prevent its deletion.
+ * Stateless.
  */
 final class SeenReferences {
     private SeenReferences() {}
 
-    /** A schema that a client sends for a subject, which refers to nothing that the client may not see. */
+    /** Returns a submitted schema after checking that all its references are visible to the caller. */
     static SchemaContent checked(ApiRequest request, SubjectName subject, SchemaContent content) {
         content.references().stream()
                 .filter(reference -> !isSeen(request, subject.sibling(reference.subject())))
@@ -34,7 +35,7 @@ final class SeenReferences {
         return content;
     }
 
-    /** What a parser says of a reference that leads nowhere. */
+    /** Returns the parser's message for an unresolved reference. */
     private static String missing(String type, SchemaReference reference) {
         return "Invalid " + type + " schema: "
                 + (reference.version() == SchemaReference.LATEST ? "latest version" : "version " + reference.version())
@@ -46,7 +47,7 @@ final class SeenReferences {
         return SubjectAccess.sees(request.rights(), subject);
     }
 
-    /** A schema in the form that the query names, which may take in everything that it refers to. */
+    /** Returns a schema in the format that the query requests, which may inline all its references. */
     static Future<SchemaContent> formatted(
             ApiRequest request, SchemaService schemas, SchemaVersion version, SchemaContent content) {
         String format = request.queryParameter("format").orElse("");

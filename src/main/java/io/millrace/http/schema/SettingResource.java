@@ -33,7 +33,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What applies to subjects, contexts and the registry. Thread-safe because it has no mutable state. */
+/** Serves the configs of subjects, contexts and the registry. Thread-safe because it has no mutable state. */
 final class SettingResource {
     private final SchemaService schemas;
     private final RegistryLeader leader;
@@ -58,7 +58,7 @@ final class SettingResource {
         }
     }
 
-    /** Contexts themselves, which are in no context. */
+    /** Adds the routes for managing contexts, which are not scoped to a context. */
     void addTo(RouteTable.Builder routes) {
         routes.get("/contexts", ASKED_BY_RESOURCE, this::contexts, "offset", "limit", "contextPrefix")
                 .inRegistry()
@@ -146,7 +146,7 @@ final class SettingResource {
                 .map(SettingResource::reply);
     }
 
-    /** Whoever may see one of its subjects knows of a context; everybody knows of the default one. */
+    /** A context is visible if any of its subjects is. The default context is always visible. */
     private static boolean isSeen(ApiRequest request, SchemaCatalog catalog, SubjectName context) {
         return context.equals(SubjectName.REGISTRY)
                 || request.rights().have(Right.onCluster(Operation.DESCRIBE))

@@ -17,7 +17,10 @@ import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Locale;
 
-/** Subjects for people, in pages and without their texts, which no registry has a request for. Thread-safe because it has no mutable state. */
+/**
+ * Serves a paged list of subjects without schema text, for the admin API. The standard registry API has no such
+ * request. Thread-safe because it has no mutable state.
+ */
 final class SubjectListing {
     private static final int USUAL_SIZE = 100;
     private static final int MAX_SIZE = 10_000;

@@ -23,9 +23,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** What subjects there are, and their versions. Thread-safe because it has no mutable state. */
+/** Serves subjects and their versions. Thread-safe because it has no mutable state. */
 final class SubjectResource {
-    /** Every context, as clients that say nothing mean it. */
+    /** Matches all contexts. This is the default prefix. */
     private static final String EVERYTHING = ":*:";
 
     private final SchemaService schemas;
@@ -96,7 +96,7 @@ final class SubjectResource {
         });
     }
 
-    /** The subjects whose names begin so, in the context that the prefix or the address names, or in all. */
+    /** Returns the subjects with a prefix, in the context that the prefix or the URL selects, or in all contexts. */
     static List<SubjectName> subjects(SchemaCatalog catalog, ApiRequest request, String prefix, boolean deleted) {
         boolean everywhere = prefix.startsWith(EVERYTHING);
         SubjectName wanted = everywhere
@@ -149,7 +149,7 @@ final class SubjectResource {
         return versions;
     }
 
-    /** The version that the path names. */
+    /** Returns the version in the path. */
     private static SchemaVersion version(RegistryView view, ApiRequest request) {
         SubjectName subject = RegistryRequest.subject(request);
         boolean deleted = RegistryRequest.isOn(request, "deleted");
@@ -193,7 +193,7 @@ final class SubjectResource {
         });
     }
 
-    /** The newest version whose properties are those that the query names: {@code key=a&value=1&key=b&value=2}. */
+    /** Returns the latest version with the properties in the query: {@code key=a&value=1&key=b&value=2}. */
     private Future<ApiReply> withMetadata(ApiRequest request) {
         SubjectName subject = RegistryRequest.subject(request);
         Map<String, String> wanted = RegistryRequest.properties(request);

@@ -1,7 +1,8 @@
 /**
- * The HTTP API of the schema registry, as Confluent's clients expect it: paths, parameters, media types and codes. Questions are
- * answered from this node's copy, which catches up first where others may have changed something; changes are brought to the leader.
- * May use http, http.access, http.cluster, service.schema, coordinator.schema, schema, security.access and common.
+ * The schema registry's HTTP API, with the paths, parameters, media types and error codes that Confluent's clients
+ * expect. Reads are served from the local replica, which catches up first if it may be stale. Writes are forwarded to
+ * the leader. May use http, http.access, http.cluster, service.schema, coordinator.schema, schema, security.access and
+ * common.
  */
 @NullMarked
 package io.millrace.http.schema;

@@ -3,18 +3,21 @@ package io.millrace.http.search;
 import java.util.ArrayDeque;
 
 /**
- * From the end of a partition back to an offset, window by window: a log can only be read forwards, so each window is read to its
- * end and then answered from its end. Windows begin where batches begin, so that no batch is unpacked twice, and aim at a number of
- * bytes that is found while walking.
+ * Scans a partition backward from its end to an offset, one window at a time. A log can only be read forward, so each
+ * window is read completely and its matches are then emitted in reverse. Windows start on batch boundaries, so that no
+ * batch is decompressed twice, and their size adapts to a target number of bytes.
  *
- * <p>Owned by the event loop of its search. Bounded: a window whose matches are too many bytes is given up and halved.
+ * <p>Owned by the search's event loop. Memory is bounded: a window whose matches are too large is discarded and halved.
  */
 final class BackwardWalk extends PartitionWalk {
     static final long FIRST_WINDOW_OFFSETS = 64;
     static final int MAX_WINDOW_BYTES = 1 << 20;
 
     private static final long TARGET_BYTES = 256 << 10;
-    /** Matches are held as JSON, which may be larger than what was read: they may be so many times the target. */
+    /**
+     * Matches are held as JSON, which can be larger than the records, so they may take this multiple of the target
+     * size.
+     */
     private static final int MATCHES_TO_READ = 2;
 
     private static final long MAX_WINDOW_OFFSETS = 1 << 20;
@@ -32,9 +35,9 @@ final class BackwardWalk extends PartitionWalk {
     private long oldestMs = Long.MAX_VALUE;
 
     /**
-     * Stands at the end.
+     * Creates a scan positioned at the end.
      *
-     * @param wantedMatches how many matches are wanted at most; of a window only the last ones are kept
+     * @param wantedMatches the match limit; only this many of a window's last matches are kept
      */
     BackwardWalk(int partition, long lowestInclusive, long endExclusive, long wantedMatches) {
         super(partition, SearchOrder.NEWEST, lowestInclusive);

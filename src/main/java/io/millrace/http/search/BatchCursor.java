@@ -19,13 +19,14 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Goes through what was read of one partition, in short turns: unpacks records, asks the filter, writes matches.
+ * Scans the fetched batches of one partition in short time slices: decompresses records, applies the filter and
+ * serializes matches.
  *
- * <p>Confined to one thread at a time: the search hands it to a worker for a turn and closes it when no turn is under way. Bounded:
- * a turn ends after {@link #TURN_NANOS} or with enough bytes of matches, also in the middle of a batch.
+ * <p>Confined to one thread at a time: the search hands it to a worker for each slice, and closes it between slices. A
+ * slice ends after {@link #TURN_NANOS} or once it has enough bytes of matches, even in the middle of a batch.
  */
 final class BatchCursor implements CandidateRecord {
-    /** How long a turn may take. */
+    /** The maximum duration of a time slice. */
     static final long TURN_NANOS = 2_000_000;
 
     private static final int RECORDS_BETWEEN_LOOKS = 16;
@@ -41,10 +42,10 @@ final class BatchCursor implements CandidateRecord {
     private long nextOffset;
     private boolean ended;
 
-    /** Whether the record that the reader stands at has not been looked at yet. */
+    /** Whether the reader's current record has not been examined yet. */
     private boolean waits;
 
-    // What the present turn has found.
+    // The matches of the current slice.
     private List<Match> matches = new ArrayList<>();
     private long matchBytes;
     private int maxMatchBytes;
@@ -55,7 +56,7 @@ final class BatchCursor implements CandidateRecord {
     private long newestMs;
     private @Nullable String unreadable;
 
-    /** The schema without which the record that the reader stands at cannot be looked at. */
+    /** The schema that must be fetched before the current record can be examined. */
     private @Nullable SchemaTag needed;
 
     BatchCursor(int partition, ReadPartition found, long wantedFrom, long wantedTo) {
@@ -68,7 +69,7 @@ final class BatchCursor implements CandidateRecord {
         this.nextOffset = wantedFrom;
     }
 
-    /** One turn. */
+    /** Runs one time slice. */
     ScanStep scan(RecordFilter filter, MatchWriter writer, Clock clock, int enoughBytes) {
         matches = new ArrayList<>();
         maxMatchBytes = enoughBytes;
@@ -96,7 +97,7 @@ final class BatchCursor implements CandidateRecord {
                 Optional.ofNullable(unreadable));
     }
 
-    /** Opens the next batch, or looks at some records of the one that is open. */
+    /** Opens the next batch, or examines some records of the open one. */
     private void advance(RecordFilter filter, MatchWriter writer) {
         try {
             if (reader == null) {
@@ -119,12 +120,12 @@ final class BatchCursor implements CandidateRecord {
         batch.wrap(bytes, position);
         int sizeBytes = batch.sizeBytes();
         if (sizeBytes < RecordBatch.HEADER_BYTES || position + sizeBytes > bytes.limit()) {
-            ended = true; // It was cut off by the bound of the read and comes with the next one.
+            ended = true; // The batch was truncated by the read limit, and the next read returns it.
         } else if (batch.baseOffset() >= wantedTo) {
             nextOffset = Math.max(nextOffset, wantedTo);
             ended = true;
         } else {
-            // Counted here and not when it is left: a turn may end behind its last record, and nobody ask for another.
+            // Counted on opening the batch, because the last slice may end right after its last record.
             scannedBytes += sizeBytes;
             if (aborted.hides(batch) || batch.nextOffset() <= wantedFrom) {
                 leaveBatch();
@@ -134,7 +135,7 @@ final class BatchCursor implements CandidateRecord {
         }
     }
 
-    /** A schema to fetch before the next turn, which looks at the same record again. */
+    /** Returns a schema to fetch before the next slice, which retries the same record. */
     Optional<SchemaTag> needed() {
         return Optional.ofNullable(needed);
     }
@@ -182,7 +183,7 @@ final class BatchCursor implements CandidateRecord {
         ended = nextOffset >= wantedTo;
     }
 
-    /** Lets go of the codec's memory. */
+    /** Releases the codec's memory. */
     void close() {
         if (reader != null) {
             reader.close();
@@ -231,7 +232,7 @@ final class BatchCursor implements CandidateRecord {
         }
     }
 
-    /** Carries the news of a corrupt record through filters and writers, which know nothing of batches. */
+    /** Propagates a corrupt-record error through filters and writers, which are unaware of batches. */
     private static final class UnreadableHeaders extends RuntimeException {
         private static final long serialVersionUID = 1L;
 

@@ -10,7 +10,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Records that are named one by one, as {@code partition:offset,…}, and the stretches of the log that hold them. Immutable. */
+/**
+ * Explicitly selected records, given as {@code partition:offset,…}, and the offset ranges that contain them. Immutable.
+ */
 record ChosenRecords(Map<Integer, TreeSet<Long>> offsets) implements RecordFilter {
     static ChosenRecords read(String text, TopicRegistration topic) {
         Map<Integer, TreeSet<Long>> offsets = new TreeMap<>();

@@ -6,7 +6,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.json.JsonObject;
 
-/** Matches and progress as Server-Sent Events. Owned by the event loop of its connection. */
+/** Sends matches and progress as Server-Sent Events. Owned by the connection's event loop. */
 final class EventAnswer extends ResponseSink {
     EventAnswer(HttpServerResponse response) {
         super(response, MediaTypes.EVENT_STREAM);

@@ -6,11 +6,11 @@ import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.json.JsonObject;
 
 /**
- * Matches as the lines of a file that a browser saves. An export that could not go on to its end says so in its last line. Owned by
- * the event loop of its connection.
+ * Sends matches as the lines of a file download. An incomplete export says so in its last line. Owned by the
+ * connection's event loop.
  */
 final class FileAnswer extends ResponseSink {
-    /** An empty line after so many reports of progress without a match keeps the connection from being taken for idle. */
+    /** After this many progress reports without a match, an empty line is sent to prevent an idle timeout. */
     private static final int QUIET_REPORTS = 20;
 
     private final boolean isTable;
@@ -22,12 +22,12 @@ final class FileAnswer extends ResponseSink {
         response.putHeader("Content-Disposition", "attachment; filename=\"" + name + "\"");
     }
 
-    /** Lines of JSON. */
+    /** Creates a JSON Lines export. */
     static FileAnswer ofLines(HttpServerResponse response, String topic) {
         return new FileAnswer(response, MediaTypes.NDJSON, topic + ".ndjson", false);
     }
 
-    /** A table for spreadsheets, of lines that end by themselves, with a head. */
+    /** Creates a CSV export with a header. Its rows include their own line endings. */
     static FileAnswer ofTable(HttpServerResponse response, String topic, String head) {
         FileAnswer answer = new FileAnswer(response, MediaTypes.CSV, topic + ".csv", true);
         answer.pending().appendString(head);

@@ -1,14 +1,16 @@
 package io.millrace.http.search;
 
-/** From an offset to the end of a partition, and on behind it for who follows. Owned by the event loop of its search. */
+/**
+ * Scans a partition forward from an offset to its end, and beyond it when tailing. Owned by the search's event loop.
+ */
 final class ForwardWalk extends PartitionWalk {
     private final long endExclusive;
     private final boolean bounded;
 
     /**
-     * Stands at {@code from}.
+     * Creates a scan positioned at {@code from}.
      *
-     * @param bounded whether nothing behind the end is wanted, be it there by then
+     * @param bounded whether to stop at the end offset even if more records have been appended
      */
     ForwardWalk(int partition, long from, long endExclusive, boolean bounded) {
         super(partition, SearchOrder.OLDEST, from);
@@ -28,7 +30,7 @@ final class ForwardWalk extends PartitionWalk {
 
     @Override
     void found(long baseOffset) {
-        // What is before the offset was looked at already.
+        // Records before the offset were already examined.
     }
 
     @Override

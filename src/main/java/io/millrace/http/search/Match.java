@@ -1,10 +1,12 @@
 package io.millrace.http.search;
 
-/** A record that was searched for, written already. Immutable by convention: nobody writes the bytes; equal by identity. */
-@SuppressWarnings(
-        "ArrayRecordComponent") // Compared by nobody, and a copy of each match would cost what the bound is for.
+/**
+ * A matching record, already serialized. Immutable by convention: the bytes are never modified. Equality is by
+ * identity.
+ */
+@SuppressWarnings("ArrayRecordComponent") // Never compared, and copying each match would defeat the memory limit.
 record Match(int partition, long offset, long timestampMs, byte[] json) {
-    /** What it costs to hold on to it. */
+    /** Returns the memory that this match retains. */
     int heldBytes() {
         return json.length + 64;
     }

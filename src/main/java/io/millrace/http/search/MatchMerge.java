@@ -7,20 +7,20 @@ import java.util.Optional;
 import java.util.PriorityQueue;
 
 /**
- * Brings the matches of all partitions into one order: by time between partitions, by offset within one. A match is answered as soon
- * as no walk that is behind it can still find an earlier one.
+ * Merges the matches of all partitions, ordered by timestamp across partitions and by offset within each. A match is
+ * emitted as soon as no lagging scan can still find an earlier one.
  *
- * <p>Owned by the event loop of its search. Bounded: when more than {@link #MAX_HELD_BYTES} wait, the first of them is answered even
- * if a slow partition might have an earlier one.
+ * <p>Owned by the search's event loop. Memory is bounded: when more than {@link #MAX_HELD_BYTES} are buffered, the
+ * first match is emitted even if a slow partition might have an earlier one.
  */
 final class MatchMerge {
     static final int MAX_HELD_BYTES = 2 << 20;
 
     private final List<PartitionWalk> walks;
     private final SearchOrder order;
-    /** Walks that have matches, by their first. */
+    /** Scans with buffered matches, ordered by their first match. */
     private final PriorityQueue<PartitionWalk> heads;
-    /** Walks that have none and are not done: what they will find is waited for. */
+    /** Unfinished scans without buffered matches, which the merge waits for. */
     private final PriorityQueue<PartitionWalk> searching;
 
     private long heldBytes;
@@ -51,7 +51,7 @@ final class MatchMerge {
         }
     }
 
-    /** Lets a walk change: it is taken out of the order and put back where it belongs then. */
+    /** Applies a change to a scan by removing it from its queue and reinserting it afterward. */
     void update(PartitionWalk walk, Runnable change) {
         heads.remove(walk);
         searching.remove(walk);
@@ -69,7 +69,7 @@ final class MatchMerge {
         return bytes;
     }
 
-    /** Takes the next match out, if there is one that need not wait for others. */
+    /** Removes and returns the next match, if it need not wait for other scans. */
     Optional<Match> next() {
         PartitionWalk first = heads.peek();
         if (first == null) {
@@ -86,7 +86,7 @@ final class MatchMerge {
         return Optional.of(match);
     }
 
-    /** The walks to read next, the one that is most behind first; empty when all are done or have matches. */
+    /** Returns the scans to read next, the furthest behind first. Empty if all are finished or have matches. */
     List<PartitionWalk> toRead(int most) {
         List<PartitionWalk> wanted = new ArrayList<>();
         while (wanted.size() < most && !searching.isEmpty()) {

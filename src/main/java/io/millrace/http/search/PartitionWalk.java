@@ -2,10 +2,7 @@ package io.millrace.http.search;
 
 import java.util.ArrayDeque;
 
-/**
- * The way of a search through one partition, and the matches on it that are not answered yet, in the order of the search. Owned by
- * the event loop of its search.
- */
+/** A search's scan of one partition, with its buffered matches in search order. Owned by the search's event loop. */
 abstract class PartitionWalk {
     private final int partition;
     private final SearchOrder order;
@@ -27,7 +24,7 @@ abstract class PartitionWalk {
         return order;
     }
 
-    /** The rank up to which this walk has come: what comes later is not expected before it. */
+    /** Returns the rank that this scan has reached. Later matches are not expected to rank before it. */
     final long frontier() {
         return frontier;
     }
@@ -36,32 +33,32 @@ abstract class PartitionWalk {
         frontier = Math.max(frontier, order.rank(timestampMs));
     }
 
-    /** Whether everything was looked at that was there when the search began. */
+    /** Returns whether all records that existed when the search started have been examined. */
     abstract boolean done();
 
-    /** Where the next read begins, and the first offset that is wanted of it. */
+    /** Returns the offset of the next read, which is also the first offset to examine. */
     final long next() {
         return next;
     }
 
-    /** End of the offsets that are wanted of what is read next. */
+    /** Returns the end of the offset range to examine in the next read. */
     abstract long wantedTo();
 
-    /** Told where the first batch of a read begins, which may be before the offset that was asked for. */
+    /** Called with the base offset of a read's first batch, which may precede the requested offset. */
     abstract void found(long baseOffset);
 
-    /** Takes what a turn found in what was read. */
+    /** Accepts the result of one time slice. */
     abstract void take(ScanStep step);
 
-    /** Told that records before an offset are gone. */
+    /** Called when the records before an offset have been deleted. */
     abstract void startsAt(long logStartOffset);
 
-    /** Told that the records from {@link #next} to an offset cannot be read, and those from there on can. */
+    /** Skips the unreadable records from {@link #next} up to the given offset. */
     abstract void passOver(long nextReadable);
 
-    /** From where a search goes on that resumes this one after the last answered match. */
+    /** Returns the offset at which to resume this search after the last emitted match. */
     abstract long resumeOffset();
 
-    /** How far the walk has come, for people: an offset between begin and end. */
+    /** Returns the scan's progress for display, as an offset between its start and end. */
     abstract long position();
 }

@@ -11,8 +11,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Puts decoded records, without what their reader may not see, in front of a search's filter and writer; both see the same one. Confined to the search, of which a worker and an
- * event loop take turns.
+ * Decodes and masks records for a search's filter and writer, which both see the same instance. Confined to the search,
+ * which alternates between a worker and an event loop.
  */
 final class RecordDecoding {
     private final PayloadDecoding payloads;

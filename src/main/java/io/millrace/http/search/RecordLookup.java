@@ -33,7 +33,7 @@ import io.vertx.core.buffer.Buffer;
 import java.util.List;
 import java.util.Optional;
 
-/** Shows one record, whole unless a bound is asked for. Thread-safe because it has no mutable state. */
+/** Serves a single record, in full unless a size limit is requested. Thread-safe because it has no mutable state. */
 public final class RecordLookup {
     private static final int MAX_REPLY_BYTES = 32 << 20;
     private static final int STORE_PATIENCE_MS = 10_000;
@@ -95,7 +95,7 @@ public final class RecordLookup {
                 .compose(found -> write(name + "-" + partition, new Wanted(partition, offset, found, view), known)));
     }
 
-    /** Reads a record's batch, which may have to come from the object store. */
+    /** Reads the record's batch, possibly from remote storage. */
     private Future<ReadPartition> find(PartitionRead read) {
         return read(read).compose(found -> {
             if (found.batches().hasRemaining() || read.offset() >= found.highWatermark()) {
@@ -121,10 +121,10 @@ public final class RecordLookup {
         return new FetchCommand(FetchIsolation.HIGH_WATERMARK, 1, 1, waitMs, List.of(read));
     }
 
-    /** One record in what was read. */
+    /** The requested record within the fetched data. */
     private record Wanted(int partition, long offset, ReadPartition found, RecordView view) {}
 
-    /** Writes the record; its schemas are fetched first where they are needed. */
+    /** Writes the record, first fetching its schemas if necessary. */
     private Future<ApiReply> write(String where, Wanted wanted, Optional<RecordDecoding> decoding) {
         return workers.executeBlocking(() -> written(where, wanted, decoding), false)
                 .recover(failure -> failure instanceof SchemaNeeded needed && decoding.isPresent()
@@ -140,7 +140,7 @@ public final class RecordLookup {
                 return offset;
             }
         } catch (NumberFormatException notANumber) {
-            // Said below.
+            // Reported below.
         }
         throw new RequestRefused(
                 ProblemCode.BAD_PARAMETER, "The offset '" + text + "' must be a non-negative integer.");

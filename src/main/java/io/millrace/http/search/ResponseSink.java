@@ -4,7 +4,10 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.json.JsonObject;
 
-/** What both forms of an answer have in common: a response that is written in pieces. Owned by the event loop of its connection. */
+/**
+ * The base class of both search response formats, which are written incrementally. Owned by the connection's event
+ * loop.
+ */
 abstract class ResponseSink implements SearchSink {
     private final HttpServerResponse response;
     private Buffer pending = Buffer.buffer();
@@ -30,7 +33,7 @@ abstract class ResponseSink implements SearchSink {
         return !response.ended() && !response.closed();
     }
 
-    /** Adds the last words, if there are any. */
+    /** Appends the trailer, if there is one. */
     abstract void lastWords(JsonObject done, String id);
 
     @Override

@@ -4,14 +4,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What one turn of a worker found. Immutable.
+ * The result of one time slice of a scan. Immutable.
  *
- * @param failed records that the filter does not fit
- * @param ended whether there is nothing left of what was read
- * @param nextOffset behind the last record that was looked at
- * @param oldestMs smallest timestamp that was looked at, {@link Long#MAX_VALUE} when there was none
- * @param newestMs largest timestamp that was looked at, {@link Long#MIN_VALUE} when there was none
- * @param unreadable a batch that had to be passed over, in words
+ * @param failed the number of records on which the filter could not be evaluated
+ * @param ended whether the fetched data is exhausted
+ * @param nextOffset the offset after the last record examined
+ * @param oldestMs the smallest timestamp examined, or {@link Long#MAX_VALUE} if none
+ * @param newestMs the largest timestamp examined, or {@link Long#MIN_VALUE} if none
+ * @param unreadable a description of a batch that had to be skipped
  */
 record ScanStep(
         List<Match> matches,

@@ -25,14 +25,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One search under way: reads what the merge waits for, lets a worker go through it turn by turn, answers what is ready, and waits
- * while the client is behind.
+ * A running search. It fetches the partitions that the merge is waiting for, scans them on a worker in time slices,
+ * emits the matches that are ready, and pauses while the client is behind.
  *
- * <p>Owned by the event loop of its connection; one thing at a time is under way ({@link #busy}). Bounded: one read of
- * {@link SearchReads#READ_BYTES}, what {@link MatchMerge} holds, and the window of one partition.
+ * <p>Owned by the connection's event loop; one operation is in flight at a time ({@link #busy}). Memory is bounded by
+ * one read of {@link SearchReads#READ_BYTES}, the {@link MatchMerge} buffer and one partition's window.
  */
 final class Search {
-    /** What a search may hold. */
+    /** The memory reserved for one search. */
     static final int RESERVED_BYTES = 4 << 20;
 
     private static final Logger log = LoggerFactory.getLogger(Search.class);
@@ -40,7 +40,7 @@ final class Search {
     private static final long RETRY_MS = 500;
     private static final int MAX_RETRIES = 60;
     private static final long PROGRESS_MS = 500;
-    /** After so many quiet turns of the timer something is said all the same, so that a client that is gone is noticed. */
+    /** After this many idle timer ticks, a message is sent anyway to detect a disconnected client. */
     private static final int QUIET_TURNS = 20;
 
     private static final long MAX_REST_MS = 25;
@@ -48,7 +48,7 @@ final class Search {
     private static final int FLUSH_MATCHES = 256;
     private static final int MAX_PARTITIONS_IN_IDS = 32;
 
-    /** What a search works with. */
+    /** The dependencies of a search. */
     record Tools(Vertx vertx, WorkerExecutor workers, Clock clock, RoutedReads reads, RoutedOffsets offsets) {}
 
     private final Tools tools;
@@ -72,10 +72,10 @@ final class Search {
     private long timer = -1;
 
     /**
-     * A search.
+     * Creates a search.
      *
-     * @param writer makes of matches what the sink takes
-     * @param decoding where schemas go that filter or writer need
+     * @param writer serializes matches for the sink
+     * @param decoding receives the schemas that the filter or writer needs
      */
     Search(
             Tools tools,
@@ -107,7 +107,10 @@ final class Search {
         goOn();
     }
 
-    /** Ends the search; false when it had ended before. What a worker has in hand is let go of when it is done. */
+    /**
+     * Ends the search, and returns false if it had already ended. Data in use by a worker is released when the worker
+     * finishes.
+     */
     boolean end() {
         boolean first = !ended;
         ended = true;
@@ -116,7 +119,7 @@ final class Search {
         return first;
     }
 
-    /** Does the next thing, or lets go of everything once the search has ended. */
+    /** Runs the next step, or releases all resources if the search has ended. */
     private void goOn() {
         if (busy) {
             return;
@@ -144,7 +147,7 @@ final class Search {
         }
     }
 
-    /** Answers what is ready; returns whether the client takes more. */
+    /** Emits the matches that are ready. Returns whether the client can accept more. */
     private boolean answer() {
         int unflushed = 0;
         while (answered < request.limit() && !sink.isFull()) {
@@ -198,7 +201,7 @@ final class Search {
                 });
     }
 
-    /** Goes on once the schema is here that the next record needs, or it is clear that there is none. */
+    /** Fetches the schema that the next record needs, and then continues whether or not it was found. */
     private void fetch(SchemaTag schema) {
         busy = true;
         decoding.fetch(schema).onComplete(fetched -> {
@@ -208,8 +211,8 @@ final class Search {
     }
 
     /**
-     * Goes on at once where a turn took no longer than its time. Otherwise others wanted the processors, and get them: the longer
-     * it took, the longer the rest.
+     * Continues immediately if the slice finished on time. A late slice indicates CPU contention, so the search backs
+     * off: the later the slice, the longer the pause.
      */
     private void rest(long lateNanos) {
         long restMs = Math.min(MAX_REST_MS, lateNanos * REST_FACTOR / 1_000_000);
@@ -287,7 +290,7 @@ final class Search {
         tools.vertx()
                 .setTimer(
                         RETRY_MS,
-                        again -> { // A leader is being elected: it is asked again.
+                        again -> { // A leader election is in progress, so retry.
                             busy = false;
                             goOn();
                         });
@@ -316,7 +319,7 @@ final class Search {
         return progress.toJson(merge.walks(), answered, elapsedMs);
     }
 
-    /** Ends the search because its client may not have it any more. */
+    /** Ends the search because the client is no longer authorized. */
     void forbid(String why) {
         finish(SearchProgress.FAILED, why);
     }

@@ -2,12 +2,12 @@ package io.millrace.http.search;
 
 import java.util.Locale;
 
-/** In which order records are searched and answered. */
+/** The order in which records are searched and returned. */
 enum SearchOrder {
     OLDEST,
     NEWEST;
 
-    /** A number that grows in this order. */
+    /** Returns a sort key that increases in this order. */
     long rank(long timestampMs) {
         return this == OLDEST ? timestampMs : -timestampMs;
     }

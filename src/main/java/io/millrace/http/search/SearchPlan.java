@@ -9,20 +9,20 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Where a search goes in one partition. Immutable.
+ * The offset range to search in one partition. Immutable.
  *
- * @param begin first offset
- * @param end behind the last offset that is there when the search begins
+ * @param begin the first offset
+ * @param end the exclusive end offset, as of the start of the search
  */
 record SearchPlan(int partition, long begin, long end) {
     private static final int PARTITIONS_AT_ONCE = 200;
 
-    /** Asks the leaders where the search begins and ends; fails with {@code RequestRefused} when one cannot tell. */
+    /** Queries the leaders for the ranges. Fails with {@code RequestRefused} if any lookup fails. */
     static Future<List<SearchPlan>> of(SearchRequest request, RoutedOffsets offsets) {
         return ask(request, offsets, 0, new ArrayList<>());
     }
 
-    /** Asks for some partitions, then for those behind them: so many questions would be too many at once for a node. */
+    /** Queries the partitions in batches, to limit the concurrent requests to a broker. */
     private static Future<List<SearchPlan>> ask(
             SearchRequest request, RoutedOffsets offsets, int from, List<SearchPlan> plans) {
         int to = Math.min(from + PARTITIONS_AT_ONCE, request.partitions().size());

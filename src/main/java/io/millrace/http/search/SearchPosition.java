@@ -6,10 +6,10 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * How far a search has come, as the id of an event: {@code order;matches;partition:offset,...}. Immutable.
+ * A search's resume position, encoded as the event ID {@code order;matches;partition:offset,...}. Immutable.
  *
- * @param matches answered so far
- * @param offsets where each partition goes on: forwards from there, or backwards from before there
+ * @param matches the number of matches sent so far
+ * @param offsets where each partition resumes: inclusive when searching forward, exclusive when searching backward
  */
 record SearchPosition(SearchOrder order, long matches, Map<Integer, Long> offsets) {
     SearchPosition {
@@ -28,7 +28,7 @@ record SearchPosition(SearchOrder order, long matches, Map<Integer, Long> offset
                 return new SearchPosition(order(parts[0]), Long.parseLong(parts[1]), offsets);
             }
         } catch (NumberFormatException | StringIndexOutOfBoundsException notOurs) {
-            // Said below.
+            // Reported below.
         }
         throw new RequestRefused(
                 ProblemCode.BAD_PARAMETER, "Last-Event-ID '" + id + "' is not a valid search event ID.");

@@ -7,13 +7,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What a search has looked at so far, and how it is told. Owned by the event loop of its search. */
+/** Tracks and reports the progress of a search. Owned by the search's event loop. */
 final class SearchProgress {
-    /** Everything that was there when the search began was looked at. */
+    /** All records that existed when the search started were examined. */
     static final String END = "end";
-    /** As many matches were found as were wanted. */
+    /** The match limit was reached. */
     static final String LIMIT = "limit";
-    /** The search could not go on; a message says why. */
+    /** The search failed, and a message gives the reason. */
     static final String FAILED = "failed";
 
     private final List<SearchPlan> plans;
@@ -32,7 +32,7 @@ final class SearchProgress {
         this.leftOut = leftOut;
     }
 
-    /** Counts what a turn found; no other turn is under way, so the filter may be asked. */
+    /** Adds the result of a time slice. No other slice is running, so the filter is safe to access. */
     void count(ScanStep step, RecordFilter filter) {
         records += step.records();
         bytes += step.bytes();
@@ -45,7 +45,7 @@ final class SearchProgress {
         });
     }
 
-    /** Takes records that were passed over; a walk may meet the same ones again and again. */
+    /** Records a skipped range. A scan may report the same range repeatedly. */
     void passedOver(String sentence) {
         if (!sentence.equals(notice)) {
             unreadableBatches++;
@@ -53,7 +53,7 @@ final class SearchProgress {
         }
     }
 
-    /** The figures, with the partitions that have moved since they were told last. */
+    /** Returns the counters, and the partitions that have advanced since the last report. */
     JsonObject toJson(List<PartitionWalk> walks, long matches, long elapsedMs) {
         JsonArray moved = new JsonArray();
         for (int index = 0; index < walks.size(); index++) {

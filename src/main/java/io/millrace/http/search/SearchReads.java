@@ -18,11 +18,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads batches for the walks of one search, wherever they are led. Owned by the event loop of its search. */
+/** Fetches batches from the partition leaders for the scans of one search. Owned by the search's event loop. */
 final class SearchReads {
-    /** What one read holds in memory, but for a batch that alone is larger. */
+    /** The size of one read, unless a single batch is larger. */
     static final int READ_BYTES = 1 << 20;
-    /** Partitions that are read at once. */
+    /** The maximum number of partitions in one read. */
     static final int PARTITIONS_AT_ONCE = 32;
 
     private static final int MIN_PARTITION_BYTES = READ_BYTES / PARTITIONS_AT_ONCE;
@@ -34,19 +34,19 @@ final class SearchReads {
     private final int partitionBytes;
 
     /**
-     * What became of a read.
+     * The result of a read.
      *
-     * @param turns what was found; empty where there was nothing
-     * @param moved walks whose next records were deleted, with where the log begins now
-     * @param gaps records that nobody can read, to be passed over
+     * @param turns the fetched data; empty if there was none
+     * @param moved the scans whose next records were deleted, with the new log start offset
+     * @param gaps the unreadable ranges to skip
      * @param problem why a partition could not be read
      */
     record Found(List<Turn> turns, List<Moved> moved, List<Gap> gaps, Optional<Problem> problem) {}
 
-    /** A walk in front of which records were deleted, by retention or by somebody. */
+    /** A scan whose next records were deleted, by retention or on request. */
     record Moved(PartitionWalk walk, long logStartOffset) {}
 
-    /** A walk in front of which records are in the object store and cannot be read there. */
+    /** A scan whose next records are in remote storage and cannot be read. */
     record Gap(PartitionWalk walk, long nextReadable, String sentence) {}
 
     SearchReads(SearchRequest request, RoutedReads reads, RoutedOffsets offsets, int partitions) {
@@ -57,7 +57,7 @@ final class SearchReads {
                 Math.max(MIN_PARTITION_BYTES, Math.min(MAX_PARTITION_BYTES, READ_BYTES / Math.max(1, partitions)));
     }
 
-    /** Bytes that are read of one partition at a time. */
+    /** Returns the fetch size per partition. */
     int partitionBytes() {
         return partitionBytes;
     }
@@ -114,7 +114,7 @@ final class SearchReads {
                                 last)));
     }
 
-    /** Without an end where the node that leads the partition does not tell it. */
+    /** The gap is unbounded if the partition leader does not report its end. */
     private Future<Gap> gap(PartitionWalk walk, String sentence) {
         return offsets.find(partition(walk), new OffsetQuery.EarliestReadable(walk.next()))
                 .map(Problems::valueOf)

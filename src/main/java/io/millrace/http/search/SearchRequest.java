@@ -18,15 +18,16 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is searched for, and where. Immutable.
+ * The parameters of a search. Immutable.
  *
- * @param leftOut partitions that would be searched if they had a leader; what was named, and a file, are whole or not at all
- * @param to end of the search; {@link TopicPlace.Latest} means the end as it is when the search begins
- * @param limit matches wanted at most
- * @param expression a filter in CEL, empty for none
- * @param fields told beside each match
- * @param decode whether keys and values are JSON where schemas describe them
- * @param resumed how far an earlier connection of this search came
+ * @param leftOut partitions skipped because they have no leader; exports and explicitly named partitions are never
+ *     partial
+ * @param to the end of the search; {@link TopicPlace.Latest} means the end offset when the search starts
+ * @param limit the maximum number of matches
+ * @param expression a CEL filter, or empty for none
+ * @param fields the fields to extract for each match
+ * @param decode whether to decode keys and values that have a schema to JSON
+ * @param resumed the position that an earlier connection of this search reached
  */
 record SearchRequest(
         TopicRegistration topic,
@@ -68,7 +69,7 @@ record SearchRequest(
     private static final int DEFAULT_PAYLOAD_BYTES = 4_096;
     private static final int MAX_PAYLOAD_BYTES = 64 << 10;
 
-    /** What a search is answered as, if it is to be a file. */
+    /** The file format of an export. */
     enum Export {
         NONE,
         LINES,
@@ -100,7 +101,7 @@ record SearchRequest(
                 ? TopicPlace.read("from", query.get("from"))
                 : follow ? new TopicPlace.Latest() : new TopicPlace.Earliest();
         if (order == SearchOrder.NEWEST && from instanceof TopicPlace.Latest) {
-            from = new TopicPlace.Earliest(); // "Newest first from the end" has no other end than the beginning.
+            from = new TopicPlace.Earliest(); // A newest-first search from the end can only end at the beginning.
         }
         Optional<SearchPosition> resumed = Optional.ofNullable(lastEventId).map(SearchPosition::read);
         if (resumed.isPresent() && resumed.get().order() != order) {
@@ -148,7 +149,7 @@ record SearchRequest(
         throw new RequestRefused(ProblemCode.BAD_PARAMETER, "order=" + text + " must be oldest or newest.");
     }
 
-    /** A number of a form: one that was left empty counts as missing, and blanks around it do not matter. */
+    /** Parses a numeric form field. An empty value counts as missing, and surrounding whitespace is ignored. */
     private static long number(MultiMap query, String name, long otherwise, long least, long most) {
         String text = query.contains(name) ? query.get(name).strip() : "";
         return text.isEmpty() ? otherwise : QueryParameters.number(name, text, least, most);
@@ -167,7 +168,10 @@ record SearchRequest(
         return List.copyOf(partitions);
     }
 
-    /** Partitions without a leader on which a search has not begun; none where nothing would be left to search. */
+    /**
+     * Returns the leaderless partitions that the search has not started on, or none if that would leave nothing to
+     * search.
+     */
     private static List<Integer> leaderless(TopicRegistration topic, Optional<SearchPosition> resumed) {
         List<Integer> leaderless = topic.partitions().stream()
                 .filter(partition -> !partition.hasLeader())

@@ -50,8 +50,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Searches topics for records: as Server-Sent Events, or as a file. A search ends when its connection does. Thread-safe because the
- * count of searches is atomic; each search is owned by the event loop of its connection.
+ * Searches topics for records, and returns them as Server-Sent Events or as a file. A search ends when its connection
+ * closes. Thread-safe because the search count is atomic; each search is owned by its connection's event loop.
  */
 public final class SearchResource {
     private static final Logger log = LoggerFactory.getLogger(SearchResource.class);
@@ -65,12 +65,13 @@ public final class SearchResource {
     private final AtomicInteger searches = new AtomicInteger();
 
     /**
-     * Makes the resource.
+     * Creates the resource.
      *
-     * @param workers where records are unpacked and filtered, so that the event loops are not
-     * @param producer writes what is sent on; refuses on a node that is read-only over HTTP
-     * @param schemas describe keys and values for who wants them decoded
-     * @param maxSearches at a time
+     * @param workers decompress and filter records off the event loops
+     * @param producer writes records that are copied to another topic; rejects them if the broker's HTTP API is
+     *     read-only
+     * @param schemas used to decode keys and values on request
+     * @param maxSearches the maximum number of concurrent searches
      */
     public SearchResource(
             Vertx vertx,
@@ -131,7 +132,7 @@ public final class SearchResource {
                 () -> answer(request, response));
     }
 
-    /** Goes through all that a search would find, and tells figures of it instead. */
+    /** Runs a search and returns statistics instead of the matches. */
     private void analyse(RoutingContext context) {
         context.queryParams().set("order", "oldest").remove("follow").remove("export");
         SearchRequest request = SearchRequest.of(
@@ -147,9 +148,9 @@ public final class SearchResource {
     }
 
     /**
-     * What a search writes, and to whom.
+     * A search's serializer and destination.
      *
-     * @param isForReaders whether records are shown, and not sent on with the bytes that they have
+     * @param isForReaders whether records are displayed, as opposed to copied byte for byte
      */
     private record Output(MatchWriter writer, SearchSink sink, boolean isForReaders) {}
 
@@ -167,7 +168,9 @@ public final class SearchResource {
                         true);
     }
 
-    /** Writes what a search finds, or records that are named, to another topic with the same bytes, and tells how far it is. */
+    /**
+     * Copies a search's matches, or explicitly selected records, to another topic byte for byte, and reports progress.
+     */
     private void send(RoutingContext context) {
         Rights rights = StreamRoute.rights(context);
         SendRequest request = SendRequest.of(
@@ -305,7 +308,7 @@ public final class SearchResource {
         return new Place();
     }
 
-    /** The right to search, given back once. Owned by the event loop of its connection. */
+    /** A permit for one concurrent search, released only once. Owned by the connection's event loop. */
     private final class Place {
         private boolean taken = true;
 

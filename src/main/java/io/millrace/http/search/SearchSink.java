@@ -2,22 +2,22 @@ package io.millrace.http.search;
 
 import io.vertx.core.json.JsonObject;
 
-/** Where the answer to a search goes. Owned by the event loop of its connection. */
+/** The destination of a search's results. Owned by the connection's event loop. */
 interface SearchSink {
     /**
-     * Adds a match to what the next {@link #flush} sends.
+     * Buffers a match for the next {@link #flush}.
      *
-     * @param id where a client that has this match goes on; empty when it is not worth saying for each match
+     * @param id the resume position after this match; may be empty, because not every match needs one
      */
     void match(Match match, String id);
 
-    /** Sends what was added. */
+    /** Sends the buffered matches. */
     void flush();
 
-    /** Tells how far the search has come. */
+    /** Reports the search's progress. */
     void progress(JsonObject progress, String id);
 
-    /** Ends the answer. */
+    /** Ends the response. */
     void done(JsonObject done, String id);
 
     /** Whether the client has to catch up first. */
@@ -25,6 +25,6 @@ interface SearchSink {
 
     void onDrain(Runnable drained);
 
-    /** Called, perhaps more than once, when the connection ends or the answer has. */
+    /** Registers a callback that runs, possibly more than once, when the connection or the response ends. */
     void onEnd(Runnable ended);
 }

@@ -6,21 +6,21 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** What was read for a search and is not gone through yet, at most one run of batches for each walk. Owned by its event loop. */
+/** A search's fetched but unscanned data, at most one run of batches per scan. Owned by its event loop. */
 final class SearchTurns {
     private static final Comparator<Turn> BEHIND =
             Comparator.comparingLong(turn -> turn.walk().frontier());
 
     private final Map<PartitionWalk, Turn> turns = new LinkedHashMap<>();
 
-    /** Batches of one partition and where in them the search is. */
+    /** One partition's batches and the search's position in them. */
     record Turn(PartitionWalk walk, BatchCursor cursor, int sizeBytes) {}
 
     void add(Turn turn) {
         turns.put(turn.walk(), turn);
     }
 
-    /** What was read of the walk that is most behind, of those whose matches are waited for. */
+    /** Returns the data of the scan that is furthest behind, among those that the merge is waiting for. */
     Optional<Turn> next() {
         return turns.values().stream()
                 .filter(turn -> turn.walk().matches.isEmpty())
@@ -34,7 +34,7 @@ final class SearchTurns {
         }
     }
 
-    /** Makes room for another read: what is needed last is let go, and read again then. */
+    /** Frees memory for another read by dropping the data that is needed last. It is fetched again later. */
     void keepAtMost(int bytes) {
         while (turns.values().stream().mapToLong(Turn::sizeBytes).sum() > bytes) {
             end(Collections.max(turns.values(), BEHIND).walk());

@@ -8,10 +8,10 @@ import io.vertx.core.MultiMap;
 import java.util.function.Function;
 
 /**
- * Which records are to be written to another topic, and how. Immutable.
+ * A request to copy records to another topic. Immutable.
  *
- * @param search finds them
- * @param chosen the records that are named; empty for all that the search finds
+ * @param search the search that finds the records
+ * @param chosen the explicitly selected records; empty to copy all matches
  */
 record SendRequest(SearchRequest search, ChosenRecords chosen, SendSink.Wish wish) {
     static final String[] PARAMETERS = {
@@ -43,7 +43,7 @@ record SendRequest(SearchRequest search, ChosenRecords chosen, SendSink.Wish wis
             throw new RequestRefused(ProblemCode.BAD_PARAMETER, "target must specify the destination topic.");
         }
         if (!query.contains("order")) {
-            query.set("order", "oldest"); // In which they were written.
+            query.set("order", "oldest"); // Preserves the original order.
         }
         ChosenRecords chosen = ChosenRecords.read(query.contains("records") ? query.get("records") : "", source);
         SendSink.Wish wish = new SendSink.Wish(

@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Writes the records that a search finds to another topic and tells how far it is. One batch is on its way at a time; the search waits
- * meanwhile, and as long as the rate asks for. Owned by the event loop of its connection, with whose end it ends.
+ * Produces a search's matches to another topic and reports progress. One batch is in flight at a time; the search
+ * pauses for it and for the rate limit. Owned by the connection's event loop, and ends when the connection closes.
  */
 final class SendSink implements SearchSink {
     private static final int MOST_RECORDS = 500;
@@ -25,12 +25,12 @@ final class SendSink implements SearchSink {
     private static final int BATCHES_PER_SECOND = 5;
 
     /**
-     * How records are written. Immutable.
+     * The options for copying records. Immutable.
      *
-     * @param rate records a second at most; 0 for as fast as it goes
-     * @param keepsPartition whether a record goes to the partition of the number that it comes from
-     * @param keepsTime whether it keeps its timestamp
-     * @param writes false for a plan, which only counts
+     * @param rate the maximum records per second, or 0 for no limit
+     * @param keepsPartition whether a record keeps its partition number
+     * @param keepsTime whether a record keeps its timestamp
+     * @param writes false for a dry run, which only counts
      */
     record Wish(TopicRegistration target, long rate, boolean keepsPartition, boolean keepsTime, boolean writes) {}
 
@@ -120,7 +120,7 @@ final class SendSink implements SearchSink {
         }
     }
 
-    /** What was written stays; whoever asked hears where it ended. */
+    /** Records already written remain, and the client is told where the copy stopped. */
     private void stop(Waiting at, String why) {
         String message = "Stopped at partition " + at.match().partition() + ", offset "
                 + at.match().offset() + ": " + why;

@@ -8,7 +8,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.Map;
 
-/** Tells what a search has counted, beside how far it is. Owned by the event loop of its connection. */
+/** Reports a search's statistics along with its progress. Owned by the connection's event loop. */
 final class TallySink implements SearchSink {
     private final RecordTally tally;
     private final EventAnswer answer;
@@ -49,7 +49,7 @@ final class TallySink implements SearchSink {
 
     @Override
     public void match(Match match, String id) {
-        // The tally wants none.
+        // The tally matches no records.
     }
 
     @Override
@@ -64,7 +64,7 @@ final class TallySink implements SearchSink {
 
     @Override
     public void done(JsonObject done, String id) {
-        // Whoever ends it early may do so while a worker counts.
+        // If the search ends early, a worker may still be counting.
         boolean isWhole = SearchProgress.END.equals(done.getString("reason"));
         answer.done(with(done, isWhole ? tally.whole() : tally.latest()), id);
     }

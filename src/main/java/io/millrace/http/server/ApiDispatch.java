@@ -31,8 +31,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Puts a {@link RouteTable} into a Vert.x router: has a request admitted and read, calls its route, has the reply written, and turns
- * everything that goes wrong into a problem. Owned by the event loop of its verticle.
+ * Installs a {@link RouteTable} in a Vert.x router. It admits and reads each request, calls its route, writes the
+ * response, and maps every failure to a problem. Owned by its verticle's event loop.
  */
 final class ApiDispatch {
     private static final Logger log = LoggerFactory.getLogger(ApiDispatch.class);
@@ -126,13 +126,13 @@ final class ApiDispatch {
         }
     }
 
-    /** A stream that found out later that it cannot begin. */
+    /** Handles a stream that failed asynchronously before it started. */
     private static void failed(RoutingContext context) {
         ApiReply reply = replyTo(context.failure(), context.request(), Dialect.PROBLEM);
         Replies.write(LastAnswer.of(context.response()), reply);
     }
 
-    /** Has a stream end with the login or the right that let it begin. */
+    /** Ends a stream when its session or permission is no longer valid. */
     private void watch(RoutingContext context, StreamRoute route) {
         BooleanSupplier stands = context.get(HttpLogin.STANDS);
         if (!access.isOn() && stands == null) {
@@ -232,7 +232,7 @@ final class ApiDispatch {
         return writeCounted(response, full.toReply(dialect)).map(full.code().status());
     }
 
-    /** What a client is slow to take counts as memory until it has it, or is gone. */
+    /** The response counts against the memory limit until the client has read it or disconnected. */
     private Future<Void> writeCounted(HttpServerResponse response, ApiReply reply) {
         int sizeBytes = reply.body().length();
         memory.hold(sizeBytes);

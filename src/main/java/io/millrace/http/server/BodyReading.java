@@ -12,8 +12,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * One body on its way into memory: bounded in bytes, in its share of the node's memory, and in time. Owned by the event loop of
- * its request. Invariant: what was taken of the memory is given back by {@link #release}, which the reply's end calls.
+ * Reads one request body into memory, subject to a size limit, the broker's HTTP memory limit and a timeout. Owned by
+ * the request's event loop. Invariant: all reserved memory is returned by {@link #release}, which is called when the
+ * response ends.
  */
 final class BodyReading {
     private static final long PATIENCE_MS = 30_000;
@@ -28,7 +29,7 @@ final class BodyReading {
     private final int maxBytes;
     private final Promise<Buffer> read = Promise.promise();
 
-    /** Joined at the end: a buffer that grows would take up to twice what is counted. */
+    /** Concatenated at the end, because a growing buffer could use twice the memory accounted for. */
     private final List<Buffer> chunks = new ArrayList<>();
 
     private int takenBytes;
@@ -41,7 +42,10 @@ final class BodyReading {
         this.maxBytes = maxBytes;
     }
 
-    /** The whole body; failed with {@link RequestRefused} when it is too large, too slow, or there is no room for it. */
+    /**
+     * Returns the whole body. Fails with {@link RequestRefused} if it is too large or too slow, or if no memory is
+     * available.
+     */
     Future<Buffer> read() {
         long timer = vertx.setTimer(
                 PATIENCE_MS,
@@ -58,7 +62,7 @@ final class BodyReading {
 
     private void append(Buffer chunk) {
         if (read.future().isComplete()) {
-            return; // Refused already: the rest is thrown away.
+            return; // Already rejected, so the rest is discarded.
         }
         if (takenBytes + chunk.length() > maxBytes) {
             refuse(
@@ -103,7 +107,7 @@ final class BodyReading {
         read.tryFail(new RequestRefused(code, detail));
     }
 
-    /** Gives the memory back. */
+    /** Releases the reserved memory. */
     void release() {
         memory.giveBack(takenBytes + decodedBytes);
         decodedBytes = 0;

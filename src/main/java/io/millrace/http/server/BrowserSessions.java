@@ -21,15 +21,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The cookie by which a browser stays logged in. Scripts cannot read it, and browsers send it with requests of this node's own pages alone.
+ * Manages the browser session cookie. Scripts cannot read it, and browsers send it only with same-site requests.
  * Thread-safe because it has no state of its own.
  */
 final class BrowserSessions {
     private static final String NAME = "millrace-";
-    /** Browsers take a cookie with this in front only over TLS, and from nobody but the host itself. */
+    /** Browsers accept a cookie with this prefix only over TLS and only from the host itself. */
     private static final String OF_THIS_HOST = "__Host-";
 
-    /** What is behind the name of the cookie of somebody who is on the way to an issuer and back. */
+    /** The name suffix of the cookie that tracks a login in progress at an identity provider. */
     private static final String ATTEMPT = "-login";
 
     private static final int ATTEMPT_SECONDS = 900;
@@ -37,7 +37,7 @@ final class BrowserSessions {
             Pattern.compile("([\\w-]{43})\\.((?:[\\w-]{4}){0,750}(?:[\\w-]{2,3})?)");
 
     private final SessionTokens tokens;
-    /** Those for whom an issuer vouches; empty where none does. */
+    /** Sessions of users authenticated by an identity provider; empty if there is none. */
     private final Optional<GuestSessions> guests;
 
     private final SessionEnding ending;
@@ -49,13 +49,13 @@ final class BrowserSessions {
     }
 
     /**
-     * A login that a browser has begun at an issuer.
+     * A login that a browser has started at an identity provider.
      *
-     * @param to where its user wanted to go
+     * @param to the page to return to afterward
      */
     record Attempt(LoginAttempt attempt, String to) {}
 
-    /** Who is logged in with the browser that sends a request; nobody where it sends no cookie that counts. */
+    /** Returns the logged-in user, or empty if the request has no valid session cookie. */
     Optional<Visitor> visitor(HttpServerRequest request) {
         return cookie(name(request), request)
                 .flatMap(token -> tokens.session(token)
@@ -70,7 +70,7 @@ final class BrowserSessions {
                                         () -> guests.orElseThrow().stands(guest)))));
     }
 
-    /** Ends the login of the browser that sends a request on every node, and those that its user began before. */
+    /** Ends the request's session, and its user's older sessions, on every broker. */
     Future<Void> end(HttpServerRequest request) {
         Optional<Secret> token = cookie(name(request), request);
         set(request, "", 0);
@@ -90,8 +90,8 @@ final class BrowserSessions {
     }
 
     /**
-     * Why a request with a cookie is not let in: a page of another port of this host counts as the same site for browsers. Links may come
-     * from anywhere, since only people see where they lead.
+     * Returns why a request with a cookie is rejected. Browsers treat pages on other ports of this host as same-site.
+     * Links are allowed from anywhere, because only the user sees the result.
      */
     static Optional<Problem> complaint(HttpServerRequest request) {
         boolean isLink =
@@ -103,7 +103,7 @@ final class BrowserSessions {
                                 ProblemCode.CROSS_SITE, "Cross-site requests cannot use a console session."));
     }
 
-    /** Has the browser stay logged in; false when there is no such user. */
+    /** Starts a session. Returns false if the user does not exist. */
     boolean begin(HttpServerRequest request, String user) {
         Optional<Secret> token = tokens.issue(user);
         token.ifPresent(issued -> set(request, issued.reveal(), SessionTokens.LIFETIME.toSeconds()));
@@ -111,9 +111,10 @@ final class BrowserSessions {
     }
 
     /**
-     * Has the browser stay logged in of somebody for whom an issuer vouches; false when there are more groups than a cookie holds.
+     * Starts a session for a user authenticated by an identity provider. Returns false if the groups do not fit in a
+     * cookie.
      *
-     * @param sessionMs how long; 0: as long as the token
+     * @param sessionMs the session lifetime, or 0 for that of the token
      */
     boolean begin(HttpServerRequest request, TokenOwner owner, long sessionMs) {
         GuestSessions known = guests.orElseThrow();
@@ -123,17 +124,17 @@ final class BrowserSessions {
         return token.isPresent();
     }
 
-    /** Has the browser keep a login that it begins at an issuer. */
+    /** Stores a pending identity provider login in a cookie. */
     void attempt(HttpServerRequest request, LoginAttempt attempt, String to) {
         String kept = attempt.seed().reveal() + "."
                 + Base64.getUrlEncoder().withoutPadding().encodeToString(to.getBytes(UTF_8));
-        // Strict cookies are not sent with a way back that begins at the issuer's page.
+        // SameSite=Strict cookies are not sent on the redirect back from the identity provider.
         request.response()
                 .addCookie(cookie(request, name(request) + ATTEMPT, kept, ATTEMPT_SECONDS)
                         .setSameSite(CookieSameSite.LAX));
     }
 
-    /** The login that the browser has begun; it counts once. */
+    /** Returns the browser's pending login, which can be used only once. */
     Optional<Attempt> attempt(HttpServerRequest request) {
         Optional<Secret> kept = cookie(name(request) + ATTEMPT, request);
         kept.ifPresent(found -> request.response().addCookie(cookie(request, name(request) + ATTEMPT, "", 0)));

@@ -10,8 +10,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sees to it that a route hears of answers that did not reach their client, where it wants to. The route is told when the connection ends while
- * it works, so that it need not go on, and again when there is an answer that nobody took. Owned by the event loop of its connection.
+ * Notifies a route, if it opts in, of responses that did not reach the client. The route is notified when the
+ * connection closes during processing, so that it can stop, and again when it produces a response that cannot be
+ * delivered. Owned by the connection's event loop.
  */
 final class Delivery {
     private static final Logger log = LoggerFactory.getLogger(Delivery.class);
@@ -23,7 +24,7 @@ final class Delivery {
         this.response = response;
     }
 
-    /** The request as the route is to see it. */
+    /** Returns the request to pass to the route. */
     ApiRequest begin(Route route, ApiRequest request) {
         if (route.undelivered().isEmpty()) {
             return request;
@@ -45,7 +46,9 @@ final class Delivery {
                         log.debug("The response to {} was not delivered: {}", request.target(), unheard.getMessage()));
     }
 
-    /** Whether the client got what the route handed over; a refusal in its place counts as nothing. */
+    /**
+     * Records whether the client received the route's result. An error sent in its place does not count as delivery.
+     */
     void end(boolean delivered) {
         if (!delivered) {
             undelivered.run();

@@ -11,14 +11,17 @@ import io.vertx.ext.web.RoutingContext;
 import java.util.List;
 import java.util.function.Function;
 
-/** Health of the node, with reasons; answered also while the node starts and stops. Immutable. */
+/** Serves the broker's health checks with their details, even during startup and shutdown. Immutable. */
 final class HealthRoutes {
     private static final int NOT_READY = 503;
 
     private final HttpGate gate;
     private final Function<HealthCheck, String> shown;
 
-    /** @param login whether people have to log in: who asks for the health does not, and is not told where things are on the machine */
+    /**
+     * @param login whether authentication is enabled; health requests are unauthenticated, so file system paths are
+     *     then omitted
+     */
     HealthRoutes(HttpGate gate, boolean login) {
         this.gate = gate;
         this.shown = login ? HealthCheck::told : HealthCheck::detail;
@@ -31,7 +34,7 @@ final class HealthRoutes {
         add(router, "/ready", this::ready);
     }
 
-    /** Also for HEAD, with which load balancers and monitors ask. */
+    /** Also registers HEAD, which load balancers and monitors use. */
     private static void add(Router router, String path, Handler<RoutingContext> handler) {
         router.route(path).method(HttpMethod.GET).method(HttpMethod.HEAD).handler(handler);
     }

@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Keeps other sites from reaching a node that listens on a loopback address by a name that they let point to it (DNS rebinding):
- * their pages would be taken for pages of this node. An address in the Host header cannot be such a name. Immutable.
+ * Protects a broker on a loopback address from DNS rebinding, in which another site points its own name at that address
+ * so that its pages count as same-origin. An IP address in the Host header cannot be such a name. Immutable.
  */
 final class HostGuard {
     private static final Pattern ADDRESS = Pattern.compile("[0-9.]+|\\[[0-9a-fA-F:.]+]|[0-9a-fA-F]*:[0-9a-fA-F:.]+");
@@ -28,7 +28,7 @@ final class HostGuard {
                 .toList();
     }
 
-    /** Why a request is not for this node; empty when it is. */
+    /** Returns why a request's host is rejected, or empty if it is allowed. */
     Optional<Problem> complaint(HttpServerRequest request) {
         HostAndPort authority = request.authority();
         if (!strict || authority == null || isServed(authority.host().toLowerCase(Locale.ROOT))) {

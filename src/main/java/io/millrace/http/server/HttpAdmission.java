@@ -11,7 +11,7 @@ import io.vertx.ext.web.RoutingContext;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Whether a request is let in: by where it comes from, the rules of this moment, quotas, and whether this node changes anything over HTTP. */
+/** Admission control for HTTP requests: checks the origin, the current ACLs, quotas and read-only mode. */
 final class HttpAdmission {
     private final boolean readOnly;
     private final HttpAccess access;
@@ -24,8 +24,8 @@ final class HttpAdmission {
     }
 
     /**
-     * Why a request that changes something is not let in. That this node is read-only is said here for every route at once; services
-     * say it again to who comes another way.
+     * Returns why a modifying request is rejected. Read-only mode is enforced here for all routes, and again by the
+     * services for other callers.
      */
     Optional<Problem> complaint(RoutingContext context, boolean changes) {
         Optional<Problem> unfit = SiteGuard.complaint(context.request()).or(() -> coding(context.request()));
@@ -39,7 +39,7 @@ final class HttpAdmission {
                         + " is rejected. Use dry_run=true to preview the change."));
     }
 
-    /** Why a request is not let in that reads, and by that moves the position of a group. */
+    /** Returns why a read that advances a group's position is rejected. */
     Optional<Problem> complaintOfMove(RoutingContext context) {
         return SiteGuard.originComplaint(context.request())
                 .or(() -> readOnly
@@ -63,13 +63,13 @@ final class HttpAdmission {
         return query.contains("dry_run") && !"false".equals(query.get("dry_run"));
     }
 
-    /** Why the caller may not ask for a route, by the rules of this moment. */
+    /** Returns why the current ACLs deny the caller a route. */
     Optional<Problem> forbidden(RoutingContext context, Endpoint endpoint) {
         return access.complaint(
                 caller(context), endpoint, context.pathParams(), RequestReading.query(context.queryParams()));
     }
 
-    /** Why a client has to come later; notes what the request is going to use otherwise. */
+    /** Returns why the client is throttled. Otherwise, arranges for the request to be charged to its quota. */
     Optional<Problem> beyondQuota(RoutingContext context, String route, Consumer<HttpQuotas.Charge> count) {
         HttpServerRequest request = context.request();
         Optional<HttpQuotas.Charge> charge = quotas.flatMap(
@@ -81,7 +81,7 @@ final class HttpAdmission {
         return refusal;
     }
 
-    /** Who sends a request, as far as its login says. */
+    /** Returns the caller as established by authentication. */
     static Caller caller(RoutingContext context) {
         Caller known = context.get(HttpLogin.CALLER);
         return known != null

@@ -13,21 +13,21 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * What stands between the sockets and the routes: a node listens for HTTP before it is ready, so that whoever asks for its
- * health is told what it waits for. Thread-safe because its state is one immutable value behind a volatile reference.
+ * The readiness state between the HTTP sockets and the routes. A broker listens before it is ready, so that health
+ * requests can report what it is waiting for. Thread-safe because its state is one immutable value in a volatile field.
  */
 public final class HttpGate {
     private static final HttpAccess EVERYBODY = new HttpAccess(AccessControl.OFF, Set.of());
 
-    /** How much clients may send and get; set before requests are let in. */
+    /** The client quotas. Set before requests are accepted. */
     private volatile Optional<HttpQuotas> quotas = Optional.empty();
 
-    /** Where it is noted who did what; set before requests are let in. */
+    /** The audit logger. Set before requests are accepted. */
     private volatile HttpAudit audit = new HttpAudit(AuditTrail.OFF);
 
     private volatile State state = new State(Optional.empty(), () -> List.of(waiting("starting")));
 
-    /** Routes, once there are any, and what makes the node ready or not. */
+    /** The routes, once they exist, and the readiness checks. */
     private record State(
             Optional<RouteTable> routes,
             Supplier<List<HealthCheck>> health,
@@ -42,27 +42,27 @@ public final class HttpGate {
         return HealthCheck.bad("node", detail);
     }
 
-    /** Says what the node waits for; nothing but its health is answered meanwhile. */
+    /** Marks the broker as not ready for the given reason. Only health requests are served meanwhile. */
     public void close(String reason) {
         state = new State(Optional.empty(), () -> List.of(waiting(reason)));
     }
 
-    /** Says what the node waits for, asked anew each time. */
+    /** Marks the broker as not ready, with a reason that is evaluated on each request. */
     public void close(Supplier<String> reason) {
         state = new State(Optional.empty(), () -> List.of(waiting(reason.get())));
     }
 
-    /** Lets requests in. */
+    /** Starts accepting requests. */
     public void open(RouteTable routes, Supplier<List<HealthCheck>> health) {
         state = new State(Optional.of(routes), health);
     }
 
-    /** Lets requests in of users, where a login is asked for. */
+    /** Starts accepting requests, authenticating users if required. */
     public void open(RouteTable routes, Supplier<List<HealthCheck>> health, HttpUsers users) {
         open(routes, health, users, EVERYBODY);
     }
 
-    /** Lets requests in of users, where a login is asked for, who may ask what they ask. */
+    /** Starts accepting requests, authenticating users if required and authorizing their requests. */
     public void open(RouteTable routes, Supplier<List<HealthCheck>> health, HttpUsers users, HttpAccess access) {
         state = new State(Optional.of(routes), health, Optional.of(users), access);
     }
@@ -75,7 +75,7 @@ public final class HttpGate {
         return state.users();
     }
 
-    /** Has clients count into quotas from now on. */
+    /** Enables quota enforcement. */
     public void limit(QuotaMeters meters) {
         quotas = Optional.of(new HttpQuotas(meters));
     }
@@ -84,7 +84,7 @@ public final class HttpGate {
         return quotas;
     }
 
-    /** Has requests and logins noted from now on. */
+    /** Enables auditing of requests and logins. */
     public void note(AuditTrail trail) {
         audit = new HttpAudit(trail);
     }
@@ -93,12 +93,12 @@ public final class HttpGate {
         return audit;
     }
 
-    /** Whether requests are let in. */
+    /** Returns whether requests are accepted. */
     public boolean isOpen() {
         return state.routes().isPresent();
     }
 
-    /** What is answered; empty while nothing but health is. */
+    /** Returns the routes, or empty while only health requests are served. */
     public Optional<RouteTable> routes() {
         return state.routes();
     }

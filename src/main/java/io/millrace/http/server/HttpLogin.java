@@ -26,13 +26,13 @@ import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks who sends a request: by name and password (RFC 7617), by a token (RFC 6750), by a certificate, or by the cookie of the console's
- * login page, to which people are sent who are not logged in. Used by the event loops of one instance.
+ * Authenticates requests by password (RFC 7617), bearer token (RFC 6750), client certificate or console session cookie.
+ * Unauthenticated browser users are redirected to the login page. Used by the event loops of one instance.
  */
 final class HttpLogin implements Handler<RoutingContext> {
-    /** Where a request has the {@link Caller} who sent it. */
+    /** The routing context key of the request's {@link Caller}. */
     static final String CALLER = "caller";
-    /** Where a request has a {@link BooleanSupplier} that tells whether its login still counts. */
+    /** The routing context key of a {@link BooleanSupplier} that tells whether the authentication is still valid. */
     static final String STANDS = "login stands";
 
     private static final String BASIC = "basic ";
@@ -51,7 +51,7 @@ final class HttpLogin implements Handler<RoutingContext> {
     private final Set<String> open;
     private final HttpAudit audit;
 
-    /** @param open paths that everybody may ask, whoever that is */
+    /** @param open the paths that require no authentication */
     HttpLogin(
             HttpUsers users,
             PasswordGuard passwords,
@@ -69,7 +69,7 @@ final class HttpLogin implements Handler<RoutingContext> {
         this.open = Set.copyOf(open);
     }
 
-    /** Name and password of a request. */
+    /** The username and password of a request. */
     private record Credentials(String user, Secret password) {}
 
     @Override
@@ -127,14 +127,14 @@ final class HttpLogin implements Handler<RoutingContext> {
     private boolean isOpen(HttpServerRequest request) {
         String path = request.path();
         if (Dialect.ofPath(path).equals(Optional.of(Dialect.STORE))) {
-            return true; // Requests for files of tables are signed with a key of their own, and others change nothing.
+            return true; // Requests for table files are signed with their own access key, and the others are read-only.
         }
         boolean reads =
                 request.method().equals(HttpMethod.GET) || request.method().equals(HttpMethod.HEAD);
         return reads && (path.equals(PAGE) || path.startsWith(FILES) || open.contains(path));
     }
 
-    /** Whether somebody looks at an address with a browser. */
+    /** Returns whether the request is a browser navigation. */
     private static boolean isForPeople(HttpServerRequest request) {
         String accept = request.getHeader("Accept");
         return request.method().equals(HttpMethod.GET) && accept != null && accept.contains("text/html");
@@ -221,7 +221,7 @@ final class HttpLogin implements Handler<RoutingContext> {
                 .end(reply.body());
     }
 
-    /** A browser that is asked for a password shows a dialog of its own, in front of our page. */
+    /** A password challenge would make a browser show its own dialog over the console. */
     private static boolean isBrowser(HttpServerRequest request) {
         String program = request.getHeader("User-Agent");
         return program != null && program.startsWith("Mozilla/");

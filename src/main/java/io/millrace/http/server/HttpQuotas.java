@@ -12,9 +12,9 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * Has records that come and go over HTTP count into the same quotas as those of Kafka's clients: into those of the user, since HTTP has no
- * client id. A client that is beyond a quota is refused and told when to come again; a stream that has begun goes on, and counts as it
- * goes. Thread-safe because its meters are.
+ * Charges records produced and consumed over HTTP to the same quotas as Kafka clients. User quotas apply, because HTTP
+ * has no client ID. A client over its quota is rejected and told when to retry. A running stream continues and is
+ * charged as it goes. Thread-safe because its meters are.
  */
 final class HttpQuotas {
     private static final int MS_A_SECOND = 1_000;
@@ -28,7 +28,7 @@ final class HttpQuotas {
 
     /** What a request is charged to. Immutable. */
     record Charge(QuotaMeters meters, Limit limit) {
-        /** Why the request is not let in now; the answer says when to come again. */
+        /** Returns why the request is throttled, and sets the retry time on the response. */
         Optional<Problem> refusal(HttpServerResponse response) {
             long waitMs = meters.waitMs(limit);
             if (waitMs == 0) {
@@ -42,12 +42,12 @@ final class HttpQuotas {
                             + " bytes per second is exceeded. Retry in " + seconds + " s."));
         }
 
-        /** Counts what has gone over the wire once the request is answered. */
+        /** Charges the transferred bytes when the response ends. */
         void countAtTheEnd(HttpServerRequest request) {
             request.response().endHandler(done -> meters.use(limit, bytes(request)));
         }
 
-        /** Counts what goes over the wire every second; who serves a stream has its end for itself. */
+        /** Charges the transferred bytes every second, because the stream's handler owns the end callback. */
         void countAsItGoes(HttpServerRequest request, Vertx vertx) {
             AtomicReference<Double> counted = new AtomicReference<>(0.0);
             vertx.setPeriodic(MS_A_SECOND, timer -> {
@@ -67,7 +67,7 @@ final class HttpQuotas {
         }
     }
 
-    /** The quota that a request of a user counts into; empty for one that moves no records, or has no quota. */
+    /** Returns the quota that a request is charged to. Empty if it transfers no records or no quota applies. */
     Optional<Charge> of(String principal, String method, String route) {
         if (meters.quotas().isEmpty()) {
             return Optional.empty();

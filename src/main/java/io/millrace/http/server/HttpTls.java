@@ -16,13 +16,13 @@ import java.security.cert.CertificateException;
 import java.util.LinkedHashSet;
 import java.util.function.UnaryOperator;
 
-/** TLS of the HTTP port, as Vert.x takes it. Immutable. */
+/** The TLS configuration of the HTTP port, in the form that Vert.x requires. Immutable. */
 public final class HttpTls {
     private final ServerSSLOptions options;
     private final PrincipalMapping names;
 
     /**
-     * Puts the parts together.
+     * Creates the configuration.
      *
      * @param forEngine see {@link LoadedKeys#trustManager}
      */
@@ -47,7 +47,7 @@ public final class HttpTls {
         };
     }
 
-    /** What owners of certificates are called here. */
+    /** Returns the mapping from certificate subjects to principals. */
     PrincipalMapping names() {
         return names;
     }

@@ -12,13 +12,14 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * How users show over HTTP who they are: programs by a password or a token each time, the console once. Thread-safe because its parts are.
+ * The HTTP authentication mechanisms. API clients send a password or token with each request, and the console logs in
+ * once. Thread-safe because its components are.
  *
- * @param guests logins of people for whom an issuer vouches
- * @param issuer whose tokens count, if any do
- * @param signIn where people log in without a password of ours, if they can
- * @param secret has the nodes of the cluster share a secret, if they do not yet
- * @param ending ends logins before their time
+ * @param guests the sessions of users authenticated by an identity provider
+ * @param issuer the identity provider whose tokens are accepted, if any
+ * @param signIn the single sign-on provider, if any
+ * @param secret creates the shared cluster secret if it does not exist yet
+ * @param ending revokes sessions before they expire
  */
 public record HttpUsers(
         PasswordCheck passwords,
@@ -29,9 +30,9 @@ public record HttpUsers(
         Supplier<Future<Void>> secret,
         SessionEnding ending) {
     /**
-     * The users of a cluster.
+     * Creates the mechanisms for a cluster's users.
      *
-     * @param users of the cluster, and of the settings
+     * @param users the users from the cluster metadata and from the config
      */
     public static HttpUsers of(KnownUsers users, Optional<Issuer> issuer, SessionEnding ending, Clock clock) {
         return new HttpUsers(
@@ -44,7 +45,7 @@ public record HttpUsers(
                 ending);
     }
 
-    /** These, and people may log in at an issuer. */
+    /** Returns a copy with single sign-on through an identity provider. */
     public HttpUsers with(Optional<SignIn> way, Supplier<Future<Void>> sharing) {
         return new HttpUsers(passwords, sessions, guests, issuer, way, sharing, ending);
     }

@@ -26,17 +26,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Serves HTTP on the node's port: an event-loop verticle; N instances share the port, and each connection stays on the event loop
- * of the instance that accepted it. Each instance has a router of its own, made when the gate opens.
+ * The event-loop verticle that serves the broker's HTTP port. N instances share the port, and each connection stays on
+ * the event loop of the instance that accepted it. Each instance builds its own router when the {@link HttpGate} opens.
  */
 public final class HttpVerticle extends VerticleBase {
     private static final Logger log = LoggerFactory.getLogger(HttpVerticle.class);
     private static final String EVERY_INTERFACE = "0.0.0.0";
-    /** Vert.x binds all servers that name the same negative port to one random port; the listeners for Kafka count from -1. */
+    /**
+     * Vert.x binds all servers with the same negative port to one random port. The Kafka listeners count down from -1.
+     */
     private static final int SHARED_RANDOM_PORT = -1000;
 
     private static final int IDLE_TIMEOUT_S = 300;
-    /** Room for long filters and lists of topics in an address, and for browsers that repeat it as the referrer. */
+    /** Allows long filters and topic lists in a URL, and browsers that repeat it as the referrer. */
     private static final int MAX_TARGET_BYTES = 64 << 10;
 
     private static final int FAILURE_DELAY_MS = 100;
@@ -93,17 +95,17 @@ public final class HttpVerticle extends VerticleBase {
                         cause)));
     }
 
-    /** Before there is a request; of a TLS handshake that fails, the log knows more already. */
+    /** Logs a failure that occurs before any request. TLS handshake failures are already logged in more detail. */
     private static void tellOfFailure(Throwable cause) {
         log.debug("Failed to establish an HTTP connection: {}", cause.toString());
     }
 
-    /** Has new connections of all instances on this port made with new keys. */
+    /** Makes all instances on this port use new keys for new connections. */
     public Future<?> renew(HttpTls keys) {
         return Objects.requireNonNull(server, "not started").updateSSLOptions(keys.options(), true);
     }
 
-    /** The port that is bound; to be asked after the start. */
+    /** Returns the bound port. Valid only after startup. */
     public int boundPort() {
         return Objects.requireNonNull(server, "not started").actualPort();
     }
@@ -126,7 +128,7 @@ public final class HttpVerticle extends VerticleBase {
         refuse(request, MalformedRequests.complaint(request, MAX_TARGET_BYTES, MAX_HEADER_BYTES));
     }
 
-    /** Answers, and takes no further request from this connection: the rest of this one may still be coming. */
+    /** Responds and accepts no more requests on this connection, because the rest of this one may still be arriving. */
     private static void refuse(HttpServerRequest request, Problem problem) {
         SiteGuard.protect(request.response());
         LastAnswer.of(request.response())

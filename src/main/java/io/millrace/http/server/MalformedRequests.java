@@ -7,7 +7,7 @@ import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.handler.codec.http.TooLongHttpLineException;
 import io.vertx.core.http.HttpServerRequest;
 
-/** What is wrong with requests that could not be read as HTTP, for whoever sent them. Stateless. */
+/** Builds the client-facing errors for requests that are not valid HTTP. Stateless. */
 final class MalformedRequests {
     private MalformedRequests() {}
 

@@ -10,8 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Checks passwords beside the event loop, since hashing one takes milliseconds. The answer to a wrong one comes late, and later with each
- * one from the same address, as at the listeners for Kafka. Used by the event loops of one instance.
+ * Verifies passwords off the event loop, because hashing takes milliseconds. As on the Kafka listeners, failures are
+ * delayed, and the delay grows with each failure from the same address. Used by the event loops of one instance.
  */
 final class PasswordGuard {
     private static final Logger log = LoggerFactory.getLogger(PasswordGuard.class);
@@ -26,7 +26,7 @@ final class PasswordGuard {
         this.failures = failures;
     }
 
-    /** Whether a user has this password. */
+    /** Returns whether the password is correct for the user. */
     Future<Boolean> accepts(String address, String user, Secret password) {
         if (passwords.isKnown(user, password)) {
             return Future.succeededFuture(true);

@@ -6,9 +6,9 @@ import io.vertx.core.internal.http.HttpServerRequestWrapper;
 import io.vertx.core.internal.net.RFC3986;
 
 /**
- * A request whose path is written in the one way that all readers agree on: no dot segments, no doubled slashes, none at the end, and no
- * escapes of characters that need none (RFC 3986, section 6.2.2). Login, router, log, audit and other nodes get this path alone, so none of
- * them can take it for another one than the next. Immutable.
+ * A request with a normalized path: no dot segments, no repeated or trailing slashes, and no unnecessary
+ * percent-encoding (RFC 3986, section 6.2.2). Authentication, routing, logging, auditing and other brokers see only
+ * this path, so they cannot interpret it differently. Immutable.
  */
 final class PlainTarget extends HttpServerRequestWrapper {
     private final String path;
@@ -21,7 +21,10 @@ final class PlainTarget extends HttpServerRequestWrapper {
         this.uri = query == null ? path : path + "?" + query;
     }
 
-    /** The request with a plain target: itself, where that is what the client sent. {@link TargetGuard} has looked at it. */
+    /**
+     * Returns the request with a normalized target, or the request itself if it already has one. It must have passed
+     * {@link TargetGuard}.
+     */
     static HttpServerRequest of(HttpServerRequest request) {
         String plain = plain(request.path());
         boolean isPlain = plain.equals(request.path()) && request.uri().startsWith("/");

@@ -17,11 +17,11 @@ import io.vertx.ext.web.RoutingContext;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Writes replies, and what is said where there is nothing. Stateless. */
+/** Writes responses, including the errors for unknown routes. Stateless. */
 final class Replies {
     private Replies() {}
 
-    /** Completes when the answer is on its way; fails when the client is gone. */
+    /** Completes when the response has been written, and fails if the client has disconnected. */
     static Future<Void> write(HttpServerResponse response, ApiReply reply) {
         if (response.ended() || response.closed()) {
             return Future.failedFuture(new HttpClosedException("The client has disconnected."));
@@ -37,7 +37,7 @@ final class Replies {
                 : response.putHeader("Content-Type", reply.mediaType()).end(reply.body());
     }
 
-    /** Answers while bytes of the body may still be coming; they are not waited for. */
+    /** Responds without waiting for the rest of the request body. */
     static void refuseEarly(RoutingContext context, Problem problem, Dialect dialect) {
         write(LastAnswer.of(context.response()), problem.toReply(dialect));
     }
@@ -68,7 +68,7 @@ final class Replies {
                 dialectOf(context.request()));
     }
 
-    /** Engines that want to change tables do it in several ways, and show people what they are answered. */
+    /** Engines attempt table writes in several ways, and show the response to their users. */
     private static boolean isWriteToTable(HttpServerRequest request) {
         return Dialect.ofPath(request.path()).isPresent()
                 && !request.method().equals(HttpMethod.GET)
@@ -101,7 +101,7 @@ final class Replies {
                 dialectOf(context.request()));
     }
 
-    /** Where there is no route, only the body can tell a client of the Strimzi bridge. */
+    /** Without a route, only the body can identify a Strimzi bridge client. */
     private static Dialect dialectOf(HttpServerRequest request) {
         String body = request.getHeader("Content-Type");
         return Dialect.ofPath(request.path())

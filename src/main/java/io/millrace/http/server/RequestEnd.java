@@ -7,17 +7,17 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 
 /**
- * What happens to a connection once an answer is out. Whoever refuses a request early answers while its body is still coming, and many clients
- * read no answer before they have sent everything: so the rest is read and thrown away, as long as that costs little. Behind a {@link
- * LastAnswer} the connection is closed. Owned by the event loop of its connection.
+ * Handles a connection after its response has been sent. An early rejection is sent while the body is still arriving,
+ * and many clients read no response until they have sent everything. The rest of the body is therefore drained, within
+ * limits. After a {@link LastAnswer}, the connection is closed. Owned by the connection's event loop.
  */
 final class RequestEnd {
-    /** What is taken of a body that nobody wants; a client that has more to say has seen the answer, or will not look at it. */
+    /** The limits for draining a body. A client that sends more has either seen the response or will never read it. */
     static final Bounds BOUNDS = new Bounds(64 << 20, 10_000);
 
-    /** Behind what is no HTTP no end would be seen. */
+    /** The drain time for invalid HTTP, whose end cannot be detected. */
     private static final long UNREADABLE_MS = 1_000;
-    /** Tells a client of HTTP/2 that it need not send the rest, and that nothing is wrong with the answer (RFC 9113, 8.1). */
+    /** Tells an HTTP/2 client to stop sending, without invalidating the response (RFC 9113, 8.1). */
     private static final long NO_ERROR = 0;
 
     private final Vertx vertx;
@@ -36,7 +36,10 @@ final class RequestEnd {
         this.bounds = bounds;
     }
 
-    /** Has a request end after its answer, whichever thread writes that; to be called on the event loop of the connection. */
+    /**
+     * Finishes a request after its response, whichever thread writes that. Must be called on the connection's event
+     * loop.
+     */
     static void after(Vertx vertx, HttpServerRequest request, Bounds bounds) {
         Context loop = vertx.getOrCreateContext();
         request.response().bodyEndHandler(answered -> {
@@ -56,7 +59,7 @@ final class RequestEnd {
         request.exceptionHandler(broken -> vertx.cancelTimer(timer))
                 .endHandler(complete -> end())
                 .handler(this::throwAway)
-                .resume(); // Whoever answered may have paused it and given it up.
+                .resume(); // The handler may have paused the request and abandoned it.
     }
 
     private void throwAway(Buffer rest) {

@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Makes of what came over HTTP what a route is asked with. Stateless. */
+/** Converts a Vert.x request into the request that a route handles. Stateless. */
 final class RequestReading {
     private static final int LONGEST_MARK_BYTES = 4;
     private static final List<String> HEADERS = List.of(
@@ -60,7 +60,7 @@ final class RequestReading {
                 rights);
     }
 
-    /** Every body is JSON; editors and tools save it in more encodings than one. */
+    /** Every body is JSON, but editors and tools save it in various encodings. */
     private static Buffer inUtf8(HttpServerRequest request, Buffer body) {
         Optional<Charset> declared = BodyCharset.of(request.getHeader("Content-Type"));
         if (TextStream.isPlain(body.getBytes(0, Math.min(body.length(), LONGEST_MARK_BYTES)), declared)) {
@@ -75,7 +75,7 @@ final class RequestReading {
         }
     }
 
-    /** Refuses a query with names that a route does not know, or with one of them twice. */
+    /** Rejects a query with unknown or repeated parameters. */
     static void checkQuery(MultiMap given, Set<String> known) {
         for (String name : given.names()) {
             if (!known.contains(name)) {

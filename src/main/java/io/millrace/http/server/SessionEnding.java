@@ -2,14 +2,15 @@ package io.millrace.http.server;
 
 import io.vertx.core.Future;
 
-/** Ends logins of browsers for the whole cluster. */
+/** Revokes browser sessions across the cluster. */
 @FunctionalInterface
 public interface SessionEnding {
     /**
-     * Ends the logins of an owner, as {@link io.millrace.security.login.EndedSessions} has it, up to one.
+     * Revokes an owner's sessions up to and including a given one; see {@link
+     * io.millrace.security.login.EndedSessions}.
      *
-     * @param endMs when that one would have ended by itself
-     * @param nowMs until when others have ended by themselves
+     * @param endMs the expiry time of that session
+     * @param nowMs the current time, before which other sessions have expired anyway
      */
     Future<Void> end(String owner, long endMs, long nowMs);
 }

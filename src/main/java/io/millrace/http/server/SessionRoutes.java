@@ -22,9 +22,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Where the console's login page sends a name and a password, asks who is logged in, and logs out. Used by the event loops of one instance.
- */
+/** The console's session routes: password login, current user and logout. Used by the event loops of one instance. */
 final class SessionRoutes {
     private static final Logger log = LoggerFactory.getLogger(SessionRoutes.class);
     private static final String PATH = "/console/session";
@@ -36,15 +34,15 @@ final class SessionRoutes {
     private final PasswordGuard passwords;
     private final BrowserSessions sessions;
     private final Supplier<Future<Void>> secret;
-    /** Where people log in without a password of ours; empty where they cannot. */
+    /** The single sign-on provider; empty if there is none. */
     private final Optional<String> issuer;
 
     private final HttpAudit audit;
 
     /**
-     * The routes of one instance.
+     * Creates the routes of one instance.
      *
-     * @param secret has the nodes of the cluster share a secret, to sign logins with, if they do not yet
+     * @param secret creates the shared cluster secret that signs sessions, if it does not exist yet
      */
     SessionRoutes(
             Vertx vertx,
@@ -79,7 +77,7 @@ final class SessionRoutes {
         router.route(HttpMethod.DELETE, PATH).handler(this::logOut);
     }
 
-    /** On a node where nobody logs in. */
+    /** Adds the routes for a broker without authentication. */
     static void addOpenTo(Router router) {
         router.route(HttpMethod.GET, PATH)
                 .handler(context ->
@@ -127,7 +125,7 @@ final class SessionRoutes {
                 return login;
             }
         } catch (DecodeException | ClassCastException noObject) {
-            // Falls through to what is said of every other body.
+            // Falls through to the error for any other invalid body.
         }
         throw new RequestRefused(
                 ProblemCode.BAD_JSON, "Send a username and password: {\"user\": \"ann\", \"password\": \"…\"}.");

@@ -22,8 +22,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends people from the console's login page to an issuer, and takes them back. Whatever goes wrong is said on the login page in a word
- * of ours, and in the log. Used by the event loops of one instance.
+ * The single sign-on routes: redirect from the console's login page to the identity provider, and handle the callback.
+ * Failures are logged, and shown on the login page as a fixed error code. Used by the event loops of one instance.
  */
 final class SignInRoutes {
     private static final Logger log = LoggerFactory.getLogger(SignInRoutes.class);
@@ -32,7 +32,7 @@ final class SignInRoutes {
     private static final String PAGE = "/console/login?to=";
     private static final String HOW = "CONSOLE";
     private static final int SEE_OTHER = 303;
-    /** Longest address that is remembered in a cookie. */
+    /** The maximum length of the return URL stored in the cookie. */
     private static final int MAX_WAY = 2_000;
 
     private final Context context;
@@ -41,7 +41,7 @@ final class SignInRoutes {
     private final Supplier<Future<Void>> secret;
     private final HttpAudit audit;
 
-    /** @param secret has the nodes of the cluster share a secret, to sign logins with, if they do not yet */
+    /** @param secret creates the shared cluster secret that signs sessions, if it does not exist yet */
     SignInRoutes(
             Context context, SignIn issuer, BrowserSessions sessions, Supplier<Future<Void>> secret, HttpAudit audit) {
         this.context = context;
@@ -117,7 +117,7 @@ final class SignInRoutes {
         }
     }
 
-    /** Where the issuer sends the browser back to: always a page of ours. */
+    /** Returns the redirect URI for the identity provider, which is always one of this broker's pages. */
     private String address(HttpServerRequest request) {
         return issuer.origin().orElseGet(() -> request.scheme() + "://" + request.authority()) + BACK;
     }
@@ -130,7 +130,7 @@ final class SignInRoutes {
         send(request, PAGE + encoded(to) + "&problem=" + word);
     }
 
-    /** The login page goes on from there: only it can tell whether an address is one of this site. */
+    /** The login page continues from there, because only it can verify that a URL belongs to this site. */
     private static void send(HttpServerRequest request, String location) {
         request.response()
                 .setStatusCode(SEE_OTHER)

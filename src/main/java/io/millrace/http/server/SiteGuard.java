@@ -9,8 +9,8 @@ import io.vertx.core.http.HttpServerResponse;
 import java.util.Optional;
 
 /**
- * Keeps pages of other sites from using the node through somebody's browser: by headers for the browser, and by refusing
- * requests that change something and come from elsewhere. Immutable.
+ * Prevents other sites from using the broker through a user's browser. It sets security headers and rejects cross-site
+ * requests that modify state. Immutable.
  */
 final class SiteGuard {
     private static final String CONTENT_POLICY =
@@ -19,7 +19,7 @@ final class SiteGuard {
 
     private SiteGuard() {}
 
-    /** Tells browsers to load nothing from elsewhere, to show it in no frame, and to guess no media types. */
+    /** Sets the headers that forbid external resources, framing and MIME sniffing. */
     static void protect(HttpServerResponse response) {
         response.putHeader("Content-Security-Policy", CONTENT_POLICY)
                 .putHeader("X-Content-Type-Options", "nosniff")
@@ -28,18 +28,20 @@ final class SiteGuard {
                 .putHeader("Cross-Origin-Resource-Policy", "same-origin");
     }
 
-    /** Why a request that changes something is not let in; empty when it is. */
+    /** Returns why a modifying request is rejected, or empty if it is allowed. */
     static Optional<Problem> complaint(HttpServerRequest request) {
         Optional<Problem> foreign = originComplaint(request);
         return foreign.isPresent() ? foreign : mediaTypeComplaint(request);
     }
 
-    /** Why a request for a WebSocket is not let in: browsers open them to any site and let its pages read what comes. */
+    /**
+     * Returns why a WebSocket upgrade is rejected. Browsers let any page open a WebSocket to any site and read from it.
+     */
     static Optional<Problem> complaintOfWebSocket(HttpServerRequest request) {
         return "websocket".equalsIgnoreCase(request.getHeader("Upgrade")) ? originComplaint(request) : Optional.empty();
     }
 
-    /** Why a request is not let in that a page of another site has a browser send, whatever it is. */
+    /** Returns why a cross-origin request of any kind is rejected. */
     static Optional<Problem> originComplaint(HttpServerRequest request) {
         String fetchSite = request.getHeader("Sec-Fetch-Site");
         boolean foreign = "cross-site".equals(fetchSite) || "same-site".equals(fetchSite);
@@ -58,8 +60,8 @@ final class SiteGuard {
     }
 
     /**
-     * Pages of other sites post three media types, or none, without asking first; JSON is none of them. Every other method is asked
-     * for first, so that a body may do without a media type there.
+     * A cross-origin POST needs no CORS preflight if it has no media type or one of three, none of which is JSON. Other
+     * methods are always preflighted, so their bodies may omit the media type.
      */
     private static Optional<Problem> mediaTypeComplaint(HttpServerRequest request) {
         String header = request.getHeader("Content-Type");

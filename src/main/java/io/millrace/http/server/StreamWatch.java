@@ -16,13 +16,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Ends a stream whose client may not have it any more, and tells it why: a stream may go on for days, and users and rules change meanwhile.
- * Owned by the event loop of its connection; over when the stream is, though the connection may serve further requests.
+ * Ends a stream, with a reason, when its client is no longer authorized. A stream can run for days while users and ACLs
+ * change. Owned by the connection's event loop; stops when the stream ends, even if the connection serves further
+ * requests.
  */
 final class StreamWatch {
     private static final Logger log = LoggerFactory.getLogger(StreamWatch.class);
 
-    /** How long a stream may outlive the rule that let it begin. */
+    /** How long a stream may outlive the ACL that authorized it. */
     private static final long EVERY_MS = 1_000;
 
     private static final int SWITCHED = 101;
@@ -37,7 +38,7 @@ final class StreamWatch {
         this.obstacle = obstacle;
     }
 
-    /** Watches a stream from now on; {@code obstacle} says why the client may not have it. */
+    /** Starts monitoring a stream. {@code obstacle} returns why the client is no longer authorized. */
     static void begin(Vertx vertx, RoutingContext context, Supplier<Optional<String>> obstacle) {
         StreamWatch watch = new StreamWatch(vertx, context, obstacle);
         vertx.setPeriodic(EVERY_MS, watch::look);
@@ -84,7 +85,7 @@ final class StreamWatch {
             response.end(ServerSentEvent.named("error", new JsonObject().put("message", why))
                     .toBuffer());
         } else {
-            response.reset(); // It has not begun to answer.
+            response.reset(); // The response has not started yet.
         }
     }
 }

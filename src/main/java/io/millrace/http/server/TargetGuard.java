@@ -5,11 +5,11 @@ import io.millrace.http.ProblemCode;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.Optional;
 
-/** Refuses requests whose target nobody can read, before a router takes them for a failure of the node. Stateless. */
+/** Rejects requests with an unparsable target before the router treats them as an internal error. Stateless. */
 final class TargetGuard {
     private TargetGuard() {}
 
-    /** What is wrong with the target of a request; empty when it can be read. */
+    /** Returns the error in a request's target, or empty if it is valid. */
     static Optional<Problem> complaint(HttpServerRequest request) {
         if (request.authority() == null) {
             return refused("The request has no Host header, which HTTP/1.1 requires.");

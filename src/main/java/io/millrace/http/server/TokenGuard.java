@@ -12,7 +12,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Checks tokens of an issuer beside the event loop. The answer to one that does not count comes late, as to a wrong password. Used by the
+ * Validates identity provider tokens off the event loop. Failures are delayed, as for wrong passwords. Used by the
  * event loops of one instance.
  */
 final class TokenGuard {
@@ -28,7 +28,7 @@ final class TokenGuard {
         this.failures = failures;
     }
 
-    /** What a token from this address is worth. */
+    /** Validates a token sent from this address. */
     Future<TokenVerdict> judge(String address, Secret token) {
         return issuer.judge(context, token).compose(verdict -> {
             if (!(verdict instanceof TokenVerdict.Refused refused)) {
@@ -46,7 +46,7 @@ final class TokenGuard {
         });
     }
 
-    /** Who has shown a token that counts. */
+    /** Returns the user of a valid token. */
     Visitor visitor(TokenOwner owner) {
         return new Visitor(owner.name(), owner.groups(), () -> issuer.counts(owner));
     }

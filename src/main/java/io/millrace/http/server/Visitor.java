@@ -5,10 +5,11 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /**
- * Who sends a request. Immutable.
+ * The authenticated user of a request. Immutable.
  *
- * @param groups that whoever vouches for the user has put it into
- * @param stands whether the login still counts, for answers that go on; empty: it does as long as the connection
+ * @param groups the groups that the identity provider assigned to the user
+ * @param stands whether the authentication is still valid, for streams; if empty, it is valid for the lifetime of the
+ *     connection
  */
 record Visitor(String user, Set<String> groups, Optional<BooleanSupplier> stands) {
     Visitor {

@@ -1,6 +1,7 @@
 /**
- * The HTTP server: sockets, routing, bodies and their bounds, health, safe headers. Event-loop verticles; what they share is
- * thread-safe. Knows the routes of {@code http} and nothing of what is behind them. May depend on http, audit, security, config and common.
+ * The HTTP server: sockets, routing, request bodies and their limits, health checks and security headers. It runs as
+ * event-loop verticles, whose shared state is thread-safe. It knows the routes of {@code http} but not their
+ * implementations. May depend on http, audit, security, config and common.
  */
 @NullMarked
 package io.millrace.http.server;

@@ -32,32 +32,34 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One share consumer of an HTTP client. Owned by the hub's context. */
+/** The share consumer instance of an HTTP client. Owned by the hub's context. */
 final class ShareConsumer {
     private static final Logger log = LoggerFactory.getLogger(ShareConsumer.class);
 
-    /** A leader that has records waits for those that have none. */
+    /**
+     * The fetch wait with several leaders. It is short because records from one leader wait for the others to respond.
+     */
     private static final long TURN_OF_SEVERAL_MS = 100;
 
     final String groupId;
     final String name;
     final ShareSettings settings;
     final ShareMembership membership;
-    /** As the client wrote it. */
+    /** The config as the client sent it. */
     private final JsonObject wanted;
 
     private final RoutedShares shares;
     private final RecordReading reading;
     private final HttpMemory memory;
     private final Polls polls;
-    /** Partitions in which the group has its place for sure. */
+    /** The partitions in which the group is known to have a start offset. */
     private final Set<SharePlace> begun = new HashSet<>();
 
     private boolean closed;
-    /** Who polled last: records are decoded for that client. */
+    /** The permissions of the last caller to poll, with which records are decoded. */
     private Rights lastReader = Rights.OF_NODE;
 
-    /** Who named the topics; empty when another node heard it. */
+    /** The principal that set the subscription, or empty if another broker received it. */
     private String subscriber = "";
 
     long lastUsedMs;
@@ -83,7 +85,10 @@ final class ShareConsumer {
         this.polls = new Polls(name);
     }
 
-    /** Everything that another node needs to go on in this one's place; what the consumer has stays with the leaders. */
+    /**
+     * Returns a snapshot from which another broker can restore this consumer. Acquired records are tracked by the
+     * leaders.
+     */
     JsonObject note() {
         return new JsonObject()
                 .put("type", ShareHub.TYPE)
@@ -107,7 +112,7 @@ final class ShareConsumer {
         return polls.isPolling();
     }
 
-    /** Hands over records, which belong to this consumer until it says something of them, or their locks are over. */
+    /** Returns records, which remain acquired by this consumer until they are acknowledged or their locks expire. */
     Future<SharedArray> poll(String exchange, Rights reader, int maxBytes, PollClock clock) {
         if (!subscribed()) {
             throw new RequestRefused(
@@ -128,7 +133,7 @@ final class ShareConsumer {
         });
     }
 
-    /** The client did not get the answer to a request: what was in it is for others at once. */
+    /** Immediately releases the records of a response that did not reach the client. */
     void undelivered(String exchange) {
         polls.undelivered(exchange);
     }
@@ -141,7 +146,7 @@ final class ShareConsumer {
         }
     }
 
-    /** Partitions that the client may not read are left to others. */
+    /** Partitions that the client may not read are left to other members. */
     private Future<SharedArray> pollOn(Rights reader, int maxBytes, PollClock clock) {
         List<SharePlace> places = membership.places().stream()
                 .filter(place -> reader.mayRead(membership.topic(place)))
@@ -169,7 +174,8 @@ final class ShareConsumer {
                 if (over) {
                     return Future.succeededFuture(found);
                 }
-                boolean waited = beganMs - clock.leftMs() >= waitMs / 2; // Else a partition cannot be read just now.
+                boolean waited =
+                        beganMs - clock.leftMs() >= waitMs / 2; // Otherwise a partition is temporarily unreadable.
                 return (waited ? Future.<Void>succeededFuture() : clock.pause())
                         .compose(later -> pollOn(reader, maxBytes, clock));
             });
@@ -188,7 +194,7 @@ final class ShareConsumer {
                 * partitions.stream()
                         .mapToLong(partition -> partition.batches().remaining())
                         .sum();
-        memory.hold(bytes); // They belong to this consumer already, room or not.
+        memory.hold(bytes); // The records are already acquired, whether or not memory is available.
         try {
             SharedArray found = new SharedArray(settings.format(), reading);
             partitions.forEach(partition -> found.add(membership.topic(partition.place()), partition));
@@ -203,7 +209,7 @@ final class ShareConsumer {
         return shares.visit(new ShareVisit(groupId, membership.memberId(), name + "@http", places, said), wishes);
     }
 
-    /** Does what the client says of its records; refused with a sentence about each partition where that was not possible. */
+    /** Applies the client's acknowledgements. Fails with a message for each partition where that was not possible. */
     Future<Integer> acknowledge(Rights reader, Map<SharePlace, List<Acknowledgement>> said) {
         return visit(List.of(), said, ShareWishes.NOTHING).map(visited -> {
             List<String> complaints = new ArrayList<>();
@@ -222,12 +228,12 @@ final class ShareConsumer {
         });
     }
 
-    /** Has the group know that this consumer is there, and begin in partitions that it gets. */
+    /** Sends a heartbeat, and initializes the start offsets of newly assigned partitions. */
     Future<Void> heartbeat() {
         return membership.heartbeat().compose(told -> beginInNew());
     }
 
-    /** Waits for the first partitions, so that what is written from now on is for this group. */
+    /** Waits for the first assignment, so that the group receives all records produced from now on. */
     Future<Void> begin(PollClock clock) {
         return Steps.whileTrue(() -> heartbeat()
                 .compose(told -> membership.awaitsPlaces() && clock.leftMs() > 0 && !closed
@@ -235,7 +241,9 @@ final class ShareConsumer {
                         : Future.succeededFuture(false)));
     }
 
-    /** A group without a place in a partition gets it when somebody first asks there for records: nobody has to poll for that. */
+    /**
+     * A group's start offset is set by its first fetch from a partition, so this fetches without waiting for a poll.
+     */
     private Future<Void> beginInNew() {
         List<SharePlace> places = membership.places();
         begun.retainAll(new HashSet<>(places));
@@ -244,7 +252,7 @@ final class ShareConsumer {
             if (begun.add(place)) {
                 asked.add(shares.reopen(groupId, place, List.of(), 0).onComplete(answer -> {
                     if (answer.failed() || answer.result() instanceof Outcome.Refused<Long>) {
-                        begun.remove(place); // The next heartbeat tries again.
+                        begun.remove(place); // The next heartbeat retries.
                     }
                 }));
             }
@@ -252,7 +260,10 @@ final class ShareConsumer {
         return Future.join(asked).transform(done -> Future.succeededFuture());
     }
 
-    /** Its client is silent, and may be gone: others get its partitions until it comes again. What it has is locked as long as ever. */
+    /**
+     * Gives up the partitions of an idle client, which may be gone, until it returns. Acquired records stay locked for
+     * the usual time.
+     */
     Future<Void> rest() {
         begun.clear();
         return membership.joined() ? membership.leave() : Future.succeededFuture();

@@ -36,8 +36,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * {@code GET /admin/groups/{group}/shares}: where a share group is in each partition, who has what, how often records were tried. What is not
- * kept is told by the leaders of the partitions, and missing where nobody consumes. Thread-safe because it has no state of its own.
+ * Serves {@code GET /admin/groups/{group}/shares}: a share group's offsets in each partition, the records that each
+ * member has acquired, and delivery counts. In-memory state comes from the partition leaders, and is absent for
+ * partitions without consumers. Thread-safe because it has no state of its own.
  */
 public final class ShareGroupResource {
     private static final String HERE = "share-partitions";
@@ -55,9 +56,9 @@ public final class ShareGroupResource {
     private final Optional<String> readOnly;
 
     /**
-     * A resource.
+     * Creates the resource.
      *
-     * @param readOnly why nothing may be changed over HTTP; empty when it may
+     * @param readOnly the reason why changes over HTTP are rejected, or empty if they are allowed
      */
     public ShareGroupResource(
             ShareVisits shares,
@@ -92,12 +93,12 @@ public final class ShareGroupResource {
                 .nodeId());
     }
 
-    /** What consumers have of a partition goes to others at once, as when their locks are over. */
+    /** Immediately releases a partition's acquired records, as if their locks had expired. */
     private Future<ApiReply> release(ApiRequest request) {
         readOnly.ifPresent(why -> {
             throw new RequestRefused(ProblemCode.READ_ONLY, why);
         });
-        place(request); // Refuses what is not there before anybody is asked.
+        place(request); // Rejects an unknown target before querying any broker.
         return nodes.ask(RELEASE_HERE, request).map(answers -> {
             long released = answers.found().stream()
                     .mapToLong(found -> found.getLong("released"))

@@ -29,21 +29,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The share consumers of HTTP clients on this node, and what can be asked of them. Owned by the context of the hub of all consumers, which
- * bounds how many there are.
+ * Hosts the HTTP share consumers on this broker and handles their requests. Owned by the context of the main consumer
+ * hub, which limits their number.
  */
 public final class ShareHub {
-    /** What a client calls this kind of consumer. */
+    /** The consumer type that clients specify. */
     public static final String TYPE = "share";
 
-    /** What a client says of its records. */
+    /** The body of an acknowledgement request. */
     public static final BodySchema ACKNOWLEDGEMENTS = SpokenWords.BODY;
 
     private static final Logger log = LoggerFactory.getLogger(ShareHub.class);
     private static final int DEFAULT_MAX_BYTES = 1 << 20;
     private static final int MAX_BYTES = 16 << 20;
     private static final int MAX_TIMEOUT_MS = 60_000;
-    /** How long a subscription waits for its partitions: a new group gets them within a second. */
+    /** How long a subscription waits for its assignment. A new group gets one within a second. */
     private static final long PATIENCE_MS = 5_000;
 
     private final GroupService groups;
@@ -58,7 +58,7 @@ public final class ShareHub {
 
     private record Key(String groupId, String name) {}
 
-    /** What every node remembers of consumers. */
+    /** The consumer snapshots that are replicated to every broker. */
     public interface Notes {
         void write(JsonObject note);
 
@@ -68,10 +68,10 @@ public final class ShareHub {
     }
 
     /**
-     * A hub without consumers.
+     * Creates an empty hub.
      *
-     * @param sessionMs how long the consumers of a group may be silent before others get their partitions
-     * @param clocks makes the clock of a poll of so many milliseconds
+     * @param sessionMs how long a consumer may be idle before its partitions are reassigned
+     * @param clocks creates the clock for a poll with the given timeout in milliseconds
      */
     public ShareHub(
             GroupService groups,
@@ -96,7 +96,7 @@ public final class ShareHub {
         return consumers.size();
     }
 
-    /** Whether there is such a share consumer, here or until now on another node. */
+    /** Returns whether the share consumer exists here or can be restored from another broker. */
     public boolean has(String groupId, String name) {
         return consumers.containsKey(new Key(groupId, name))
                 || notes.find(groupId, name)
@@ -104,7 +104,7 @@ public final class ShareHub {
                         .isPresent();
     }
 
-    /** Makes a consumer; returns its name. */
+    /** Creates a consumer and returns its name. */
     public String create(String groupId, JsonObject settings, String memberId, long nowMs) {
         String name =
                 ShareSettings.read(JsonFields.read(settings.toBuffer())).name().orElse("consumer-" + memberId);
@@ -136,7 +136,9 @@ public final class ShareHub {
         return consumer;
     }
 
-    /** A consumer that another node had: the same member, whose records the leaders still keep for it. */
+    /**
+     * Restores a consumer from another broker. It is the same member, so the leaders still hold its acquired records.
+     */
     private ShareConsumer resumed(String groupId, String name, JsonObject note, long nowMs) {
         log.info("Resumed share consumer '{}' of group '{}' on this broker", name, groupId);
         ShareConsumer consumer = make(groupId, name, note.getString("member"), note.getJsonObject("settings"), nowMs);
@@ -157,12 +159,12 @@ public final class ShareHub {
         return consumer.close();
     }
 
-    /** Another node has this consumer now. */
+    /** Discards a consumer that has moved to another broker. */
     public void elsewhere(String groupId, String name) {
         consumers.remove(new Key(groupId, name));
     }
 
-    /** By their names only, as share groups have it. */
+    /** Share groups subscribe by topic name only. */
     public Future<ApiReply> subscribe(ApiRequest request, long nowMs) {
         ShareConsumer consumer = find(request, nowMs);
         JsonFields body = request.json();
@@ -208,7 +210,7 @@ public final class ShareHub {
                 .put("partitions", partitions));
     }
 
-    /** Records with the number of their deliveries; whoever gets them says what became of them. */
+    /** Returns records with their delivery counts. The client must acknowledge them. */
     public Future<ApiReply> records(ApiRequest request, long nowMs) {
         ShareConsumer consumer = find(request, nowMs);
         int maxBytes = (int) request.queryNumber("max_bytes", DEFAULT_MAX_BYTES, 1, MAX_BYTES);
@@ -218,7 +220,7 @@ public final class ShareHub {
                 .map(found -> ApiReply.of(200, consumer.settings.format().mediaType(), found.end()));
     }
 
-    /** The client did not get the answer to this request for records. */
+    /** Handles a poll response that did not reach the client. */
     public Future<ApiReply> undelivered(ApiRequest request, long nowMs) {
         find(request, nowMs).undelivered(request.header(ApiRequest.EXCHANGE));
         return Future.succeededFuture(ApiReply.noContent());
@@ -230,7 +232,7 @@ public final class ShareHub {
                 .compose(lockMs -> reply(new JsonObject().put("lock_ms", lockMs)));
     }
 
-    /** Has the groups know that their consumers are there, and ends those that nobody has used since a time. */
+    /** Sends the consumers' heartbeats, and closes those idle since the given time. */
     public void check(long nowMs, long idleSinceMs) {
         for (ShareConsumer consumer : List.copyOf(consumers.values())) {
             if (!consumer.polling() && consumer.lastUsedMs < idleSinceMs) {
@@ -245,7 +247,7 @@ public final class ShareHub {
         }
     }
 
-    /** A group that is not coordinated here any more takes its consumers with it. */
+    /** When the coordinator moves, the group's consumers move with it. */
     private void gone(ShareConsumer consumer, Throwable failure) {
         log.info(
                 "Share consumer '{}' of group '{}' failed to communicate with the group coordinator: {}",
@@ -261,7 +263,7 @@ public final class ShareHub {
         return Future.succeededFuture(ApiReply.of(200, MediaTypes.KAFKA_V2, body.toBuffer()));
     }
 
-    /** What only consumers with positions can do. */
+    /** Rejects an operation that requires consumer positions. */
     public static Future<ApiReply> noPositions(ApiRequest request) {
         throw new RequestRefused(
                 ProblemCode.ILLEGAL_STATE,

@@ -14,7 +14,10 @@ import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
 
-/** One share consumer's membership in its group: joins, goes on, takes what it is assigned, leaves. Owned by the hub's context. */
+/**
+ * One share consumer's group membership: joins, sends heartbeats, accepts assignments and leaves. Owned by the hub's
+ * context.
+ */
 final class ShareMembership {
     private final GroupService groups;
     private final ClusterView cluster;
@@ -44,7 +47,7 @@ final class ShareMembership {
         return topics;
     }
 
-    /** Partitions to read now, with those of topics that are still there. */
+    /** Returns the assigned partitions of topics that still exist. */
     List<SharePlace> places() {
         return places.stream()
                 .filter(place -> cluster.image().topic(place.topicId()).isPresent())
@@ -62,7 +65,7 @@ final class ShareMembership {
         return epoch != ShareGroupHeartbeat.JOINS;
     }
 
-    /** Whether the group will have partitions for this member soon: there is something to be shared. */
+    /** Returns whether an assignment is expected soon, because there are partitions to assign. */
     boolean awaitsPlaces() {
         return places.isEmpty()
                 && topics.stream()
@@ -78,7 +81,7 @@ final class ShareMembership {
         changed = true;
     }
 
-    /** Tells the coordinator that the consumer is there; one heartbeat after the other. */
+    /** Sends a heartbeat. Heartbeats are sent sequentially. */
     Future<Void> heartbeat() {
         if (asked.isComplete()) {
             asked = ask();
@@ -109,7 +112,7 @@ final class ShareMembership {
         Reason reason =
                 ((Outcome.Refused<ShareGroupHeartbeat.Reply>) outcome).refusal().reason();
         if (reason == Reason.UNKNOWN_MEMBER_ID || reason == Reason.FENCED_MEMBER_EPOCH) {
-            epoch = ShareGroupHeartbeat.JOINS; // The group went on without this member: it joins again.
+            epoch = ShareGroupHeartbeat.JOINS; // The member was removed from the group, so it rejoins.
             places = List.of();
             return;
         }

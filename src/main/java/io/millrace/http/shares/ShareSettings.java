@@ -8,10 +8,10 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * What a client wants of its share consumer. Immutable.
+ * The config of an HTTP share consumer. Immutable.
  *
- * @param name empty where the node is to choose one
- * @param maxRecords most records of one poll
+ * @param name empty if the broker should generate one
+ * @param maxRecords the maximum number of records per poll
  */
 record ShareSettings(Optional<String> name, EmbeddedFormat format, int requestTimeoutMs, int maxRecords) {
     private static final int MAX_NAME_CHARS = 200;
@@ -19,10 +19,10 @@ record ShareSettings(Optional<String> name, EmbeddedFormat format, int requestTi
     private static final long DEFAULT_RECORDS = 500;
     private static final int MAX_RECORDS = 10_000;
 
-    /** The body of a creation; everything else is a setting of the group. */
+    /** Parses the body of a create request. All other options are group configs. */
     static ShareSettings read(JsonFields body) {
         body.text("type");
-        body.text("id"); // Told the proxies of a cluster apart, as with other consumers.
+        body.text("id"); // Distinguished the proxy instances of a cluster, as for other consumers.
         Optional<String> name = body.text("name");
         name.filter(text -> text.isEmpty() || text.length() > MAX_NAME_CHARS).ifPresent(text -> {
             throw new RequestRefused(

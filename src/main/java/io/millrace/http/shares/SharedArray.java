@@ -24,7 +24,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Records that a share consumer got, as JSON; and what has to be said at once of those it does not get to see. Confined to one poll.
+ * The records acquired by a share consumer, as JSON, and the automatic acknowledgements for those not delivered to the
+ * client. Confined to one poll.
  */
 final class SharedArray {
     private final RecordArray records;
@@ -38,7 +39,7 @@ final class SharedArray {
         this.reading = reading;
     }
 
-    /** The schemas that are missing before these records are added. */
+    /** Returns the schemas to fetch before these records are added. */
     static Set<SchemaTag> missing(RecordReading reading, List<VisitedPartition> partitions) {
         Set<SchemaTag> missing = new HashSet<>();
         for (VisitedPartition partition : partitions) {
@@ -71,11 +72,14 @@ final class SharedArray {
             }
             return true;
         });
-        // Compaction leaves offsets without a record, as do the ends of transactions.
+        // Compaction and transaction markers leave offsets without a record.
         expected.keySet().forEach(offset -> say(place, offset, Verdict.GAP));
     }
 
-    /** One that cannot be given in the format of this consumer is for others, who may have another one. */
+    /**
+     * A record that cannot be converted to this consumer's format is left to other members, which may use another
+     * format.
+     */
     private void add(SharePlace place, OutgoingRecord record, int deliveries) {
         try {
             records.add(reading.read(record), deliveries);
@@ -84,7 +88,7 @@ final class SharedArray {
             unreadable = unreadable.or(() -> Optional.of(mismatch));
             say(place, record.offset(), Verdict.RELEASE);
         } catch (SchemaNeeded later) {
-            say(place, record.offset(), Verdict.RELEASE); // So many schemas come with several polls.
+            say(place, record.offset(), Verdict.RELEASE); // This many schemas take several polls to fetch.
         }
     }
 
@@ -107,12 +111,15 @@ final class SharedArray {
         return unseen;
     }
 
-    /** What has to be said of the records if the client does not get them: the deliveries stay counted, as for Kafka's clients. */
+    /**
+     * Returns the acknowledgements to send if the client does not receive the records. The deliveries still count, as
+     * for Kafka clients.
+     */
     Map<SharePlace, List<Acknowledgement>> handedOver() {
         return handedOver;
     }
 
-    /** Why a record could not be given, if there was one. */
+    /** Returns why a record could not be delivered, if that happened. */
     Optional<RequestRefused> unreadable() {
         return unreadable;
     }

@@ -24,7 +24,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Reads what a client says of its records. Stateless. */
+/** Parses a client's share acknowledgements. Stateless. */
 final class SpokenWords {
     private static final long MAX_DELAY_MS = 24 * 3_600_000L;
     private static final int MAX_ACKNOWLEDGEMENTS = 10_000;
@@ -52,8 +52,9 @@ final class SpokenWords {
         Map<SharePlace, List<Acknowledgement>> said = new LinkedHashMap<>();
         for (JsonFields one : all) {
             String topic = one.requiredText("topic");
-            rights.require(
-                    Right.onTopic(Operation.READ, topic)); // First of all, or the answer tells whether it is there.
+            rights.require(Right.onTopic(
+                    Operation.READ,
+                    topic)); // Authorize first, so that the response does not reveal whether the topic exists.
             int partition = (int) one.requiredNumber("partition", 0, Integer.MAX_VALUE);
             SharePlace place = cluster.image()
                     .topic(topic)

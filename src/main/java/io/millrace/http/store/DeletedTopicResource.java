@@ -28,7 +28,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** Deleted topics whose records are still in the object store, and the way back. Thread-safe because it has no mutable state. */
+/**
+ * Lists and restores deleted topics whose records are still in remote storage. Thread-safe because it has no mutable
+ * state.
+ */
 public final class DeletedTopicResource {
     private static final int MAX_NAMED = 3;
 
@@ -37,7 +40,7 @@ public final class DeletedTopicResource {
     private final TopicService tentative;
     private final Optional<Tiering> tiering;
 
-    /** @param tentative decides and changes nothing */
+    /** @param tentative the dry-run service, which validates without committing */
     public DeletedTopicResource(
             ClusterView cluster, TopicService topics, TopicService tentative, Optional<Tiering> tiering) {
         this.tiering = tiering;
@@ -80,7 +83,9 @@ public final class DeletedTopicResource {
                 : shown.put("until", Instant.ofEpochMilli(shelved.untilMs()).toString());
     }
 
-    /** One by its id, where several had the name, and under a new name, where there is a topic of the old one again. */
+    /**
+     * Restores a topic, selected by ID if several had the name, and under a new name if the old one is in use again.
+     */
     private Future<ApiReply> restore(ApiRequest request) {
         Optional<TopicId> id = request.queryParameter("id")
                 .map(text -> TopicId.parse(text)
@@ -126,7 +131,7 @@ public final class DeletedTopicResource {
                         + ". To restore the rest, pass --allow-missing (allow_missing=true).");
     }
 
-    /** What comes back of a topic: the offsets of each partition that are in the store. */
+    /** Returns what a restore recovers: each partition's offset range in remote storage. */
     private JsonObject stored(TopicRegistration topic) {
         JsonArray offsets = new JsonArray();
         long records = 0;

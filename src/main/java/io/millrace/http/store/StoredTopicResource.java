@@ -30,8 +30,8 @@ import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /**
- * What of a topic is in the object store and what on disks, what that costs, and when the next copy is due. Each node answers for what it
- * leads. Thread-safe because it has no mutable state.
+ * Reports a topic's data in remote and local storage, its cost, and when the next upload is due. Each broker reports
+ * the partitions it leads. Thread-safe because it has no mutable state.
  */
 public final class StoredTopicResource {
     private static final String HERE = "store";
@@ -46,7 +46,7 @@ public final class StoredTopicResource {
     private final EveryNode nodes;
     private final int nodeId;
 
-    /** @param standing empty on a node without a store */
+    /** @param standing empty on a broker without remote storage */
     public StoredTopicResource(
             ClusterView cluster, ConfigService configs, Optional<StoreStanding> standing, EveryNode nodes, int nodeId) {
         this.cluster = cluster;
@@ -63,7 +63,7 @@ public final class StoredTopicResource {
         routes.get("/admin/topics/{topic}/store", onTopic(DESCRIBE), this::stored);
     }
 
-    /** An entry for each partition that is led here, and one without a partition where the store is away. */
+    /** Returns an entry for each partition led here, plus one without a partition if remote storage is unavailable. */
     private JsonArray here(ApiRequest request) {
         JsonArray here = new JsonArray();
         standing.ifPresent(store -> {
@@ -90,7 +90,8 @@ public final class StoredTopicResource {
 
     private Future<ApiReply> stored(ApiRequest request) {
         TopicRegistration topic = views.topic(request);
-        boolean toldWhy = request.rights().have(Right.onCluster(DESCRIBE)); // It names the store and its bucket.
+        boolean toldWhy =
+                request.rights().have(Right.onCluster(DESCRIBE)); // It reveals the storage endpoint and bucket.
         Future<JsonObject> stored =
                 nodes.askLeadersOf(HERE, request, topic).map(answers -> toJson(topic, answers, toldWhy));
         Optional<RemoteStoreConfig> prices = configs.effective().remoteStore();
@@ -116,7 +117,7 @@ public final class StoredTopicResource {
         return here;
     }
 
-    /** Of the whole cluster, because a backup bundle belongs to many topics. */
+    /** Cluster-wide, because a backup bundle contains data of many topics. */
     private static JsonObject requests(Answers answers, RemoteStoreConfig prices) {
         List<JsonObject> found = answers.found();
         RequestCounts month = new RequestCounts(sum(found, "writes"), sum(found, "lists"), sum(found, "reads"), 0);
@@ -164,7 +165,7 @@ public final class StoredTopicResource {
                 .put("unanswered", answers.unanswered());
     }
 
-    /** The metadata has that, also of a partition that nobody leads. */
+    /** The metadata has this even for a partition without a leader. */
     private JsonObject withStore(TopicRegistration topic, int partition, JsonObject led) {
         Optional<TierMark> mark = cluster.image().tier(topic.id(), partition);
         return led.put("partition", partition)

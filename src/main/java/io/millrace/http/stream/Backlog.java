@@ -3,8 +3,8 @@ package io.millrace.http.stream;
 import io.millrace.http.HttpMemory;
 
 /**
- * What a stream has written and its client has not read yet, as a part of {@link HttpMemory}. A stream that waits for records has
- * none. Confined to the event loop of its connection.
+ * Accounts in {@link HttpMemory} for the bytes that a stream has written and its client has not read yet. A stream that
+ * waits for records has none. Confined to the connection's event loop.
  */
 final class Backlog {
     /** Always allowed, so that every stream makes progress however many others are slow. */
@@ -34,7 +34,7 @@ final class Backlog {
         return bytes;
     }
 
-    /** The client has read everything, or is gone. */
+    /** Called when the client has read everything or disconnected. */
     void clear() {
         memory.giveBackOutput(countedBytes);
         bytes = 0;

@@ -18,10 +18,11 @@ import io.vertx.core.http.HttpServerResponse;
 import java.util.ArrayDeque;
 
 /**
- * A produce of lines of JSON, one record each, answered by a line for each in the same order while more of them come in.
+ * A streaming produce request in JSON Lines, with one record per line. The response has one line per record, in order,
+ * and is written while more input arrives.
  *
- * <p>Owned by the event loop of its request. Bounded: at most {@link #MAX_GROUPS} groups of lines are on their way; beyond it, and
- * while the client does not read its answers, nothing is read from the client.
+ * <p>Owned by the request's event loop. At most {@link #MAX_GROUPS} groups of lines are in flight. Reading from the
+ * client pauses at that limit, and while the client is not reading the response.
  */
 final class BulkProduce {
     private static final int MAX_GROUPS = 8;
@@ -37,7 +38,7 @@ final class BulkProduce {
     private final TextStream text;
     private final ArrayDeque<LineGroup> underWay = new ArrayDeque<>();
     private LineGroup gathering = new LineGroup();
-    /** Whether there was a line that has an answer. */
+    /** Whether any line has produced a result. */
     private boolean answerable;
 
     private boolean inputEnded;
@@ -62,12 +63,12 @@ final class BulkProduce {
         this.text = TextStream.ofText(BodyCharset.of(request.getHeader("Content-Type")));
     }
 
-    /** What a stream may hold: its groups, and the line that has begun. */
+    /** Returns the memory that a stream may hold: its groups and one partial line. */
     static int reservedBytes(int maxLineBytes) {
         return MAX_GROUPS * LineGroup.FULL_BYTES + maxLineBytes;
     }
 
-    /** Takes the request over; what was reserved of the memory is given back when the stream ends. */
+    /** Starts handling the request. The reserved memory is released when the stream ends. */
     void begin(int reservedBytes) {
         response.setChunked(true).putHeader("Content-Type", MediaTypes.NDJSON).putHeader("Cache-Control", "no-store");
         response.drainHandler(drained -> pace());
@@ -78,7 +79,7 @@ final class BulkProduce {
         response.closeHandler(gone -> release(reservedBytes));
     }
 
-    /** The response is over, by its end or by that of the connection; both may be told. */
+    /** Called when the response ends or the connection closes, and possibly for both. */
     private void release(int reservedBytes) {
         closed = true;
         if (!released) {
@@ -103,12 +104,13 @@ final class BulkProduce {
             return;
         }
         if (underWay.isEmpty()) {
-            send(); // Whoever waits for an answer before the next line gets it; under load, groups grow meanwhile.
+            send(); // A client that awaits each result before its next line gets it promptly. Under load, groups grow
+                    // instead.
         }
         pace();
     }
 
-    /** Takes nothing more, because the client may not write any more. */
+    /** Stops accepting input because the client is no longer authorized to write. */
     void forbid(String why) {
         if (!inputEnded && !closed) {
             giveUp(ProblemCode.NOT_ALLOWED, why);
@@ -121,7 +123,7 @@ final class BulkProduce {
                 "Failed to read the rest of the request body: " + unreadable.getMessage() + ".");
     }
 
-    /** Reads no further; what came before is written and answered. */
+    /** Stops reading. Earlier lines are still produced and acknowledged. */
     private void giveUp(ProblemCode code, String detail) {
         answerable = true;
         gathering.add(new Problem(code, detail));
@@ -159,7 +161,7 @@ final class BulkProduce {
         answer();
     }
 
-    /** A body without a line is a mistake of whoever sent it, and nothing of an answer has been written yet. */
+    /** A body without lines is a client error. No part of the response has been written yet. */
     private void refuseNothing() {
         closed = true;
         Problem problem = new Problem(
@@ -180,7 +182,7 @@ final class BulkProduce {
         group.produceTo(producer, topic).onComplete(done -> answer());
     }
 
-    /** Writes what is answered, in the order in which it came. */
+    /** Writes the completed results in input order. */
     private void answer() {
         while (!underWay.isEmpty() && underWay.peek().isDone()) {
             Buffer lines = underWay.remove().answers();

@@ -20,7 +20,7 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
 import java.util.function.Consumer;
 
-/** Takes lines of JSON for a topic, without an end. Thread-safe because it has no mutable state. */
+/** Produces an unbounded stream of JSON Lines to a topic. Thread-safe because it has no mutable state. */
 public final class BulkResource {
     private static final int MAX_LINE_BYTES = 2 << 20;
 

@@ -7,7 +7,10 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.json.JsonObject;
 
-/** Server-Sent Events: each record with the positions behind it as its id. Owned by the event loop of its connection. */
+/**
+ * Sends records as Server-Sent Events, whose IDs are the positions after each record. Owned by the connection's event
+ * loop.
+ */
 final class EventSink implements StreamSink {
     private final HttpServerResponse response;
 

@@ -19,20 +19,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One client that follows a topic as a member of a group: the partitions that are its share, from where the group is. What was given
- * to the connection is committed before more is read; a client that is cut off goes on there, on any node.
+ * Streams a topic to one client as a group member, reading its assigned partitions from the committed offsets. Records
+ * written to the connection are committed before more are read, so a disconnected client resumes there on any broker.
  *
- * <p>Owned by the event loop of its connection. Bounded: nothing is read while the client is behind. When the coordinator of the
- * group moves, the stream joins again where it is now.
+ * <p>Owned by the connection's event loop. Nothing is read while the client is behind. If the group coordinator moves,
+ * the stream rejoins at the new one.
  */
 final class GroupStream {
     private static final Logger log = LoggerFactory.getLogger(GroupStream.class);
     private static final int READ_BYTES = 256 << 10;
     private static final long WAIT_MS = 10_000;
     private static final long PAUSE_MS = 500;
-    /** Often enough that its consumer is not taken for one whose node has died, also while its client is behind. */
+    /**
+     * The keep-alive interval. It prevents the consumer from expiring as if its broker had failed, even while the
+     * client is behind.
+     */
     private static final long TOUCH_MS = 10_000;
-    /** What may be over soon: then the stream joins again. */
+    /** Transient errors, after which the stream rejoins. */
     private static final Set<Integer> PASSING = Set.of(
             ProblemCode.CONSUMER_NOT_FOUND.code(),
             ProblemCode.NO_COORDINATOR.code(),
@@ -51,9 +54,9 @@ final class GroupStream {
     private final String groupId;
     private final String topic;
     private final JsonObject settings;
-    /** The consumer that is read; empty until it has joined. */
+    /** The name of the current consumer, or empty until it has joined. */
     private String name = "";
-    /** A consumer that is not to be a member any more, for its partitions are free only then; empty when there is none. */
+    /** A previous consumer that must leave the group to free its partitions, or empty if there is none. */
     private String former = "";
 
     private final Backlog backlog;
@@ -96,7 +99,7 @@ final class GroupStream {
         join();
     }
 
-    /** Ends the stream and leaves the group; false when it had ended before. */
+    /** Ends the stream and leaves the group. Returns false if it had already ended. */
     boolean end() {
         boolean first = !ended;
         ended = true;
@@ -110,13 +113,16 @@ final class GroupStream {
         return first;
     }
 
-    /** What was read and not committed is read again by whoever has the partitions next. */
+    /** Uncommitted records are read again by the partitions' next owner. */
     private void giveUp() {
         former = name.isEmpty() ? former : name;
         name = "";
     }
 
-    /** Has the coordinator, whoever it is now, know that a former consumer is gone; otherwise it would wait for its session. */
+    /**
+     * Tells the current coordinator that the previous consumer has left, so that it does not wait for the session
+     * timeout.
+     */
     private Future<Void> leave() {
         if (former.isEmpty()) {
             return Future.succeededFuture();
@@ -141,8 +147,8 @@ final class GroupStream {
                     name = created.body().toJsonObject().getString("instance_id");
                     return answered(consumers.subscribe(groupId, name, topic));
                 })
-                .compose(subscribed ->
-                        answered(consumers.commit(groupId, name))) // Where it begins: who comes next goes on there.
+                .compose(subscribed -> answered(consumers.commit(
+                        groupId, name))) // Commits the initial offsets, so that the next owner resumes there.
                 .onSuccess(joined -> {
                     if (ended) {
                         giveUp();
@@ -154,7 +160,7 @@ final class GroupStream {
                 .onFailure(this::joinAgain);
     }
 
-    /** A good answer, on the event loop of this stream: consumers answer on theirs. */
+    /** Returns a successful response on this stream's event loop, because consumers respond on their own. */
     private Future<ApiReply> answered(Future<ApiReply> asked) {
         Promise<ApiReply> here = Promise.promise();
         asked.onComplete(answer -> context.runOnContext(ignored -> here.handle(answer)));
@@ -189,7 +195,7 @@ final class GroupStream {
         vertx.setTimer(PAUSE_MS, again -> join());
     }
 
-    /** The number of a refusal; 0 for anything else. */
+    /** Returns the error code of a rejection, or 0 for any other failure. */
     private static int codeOf(Throwable failure) {
         return failure instanceof RequestRefused refused
                 ? refused.problem().code().code()
@@ -221,7 +227,7 @@ final class GroupStream {
             return Future.succeededFuture();
         }
         if (!backlog.take(found.length())) {
-            // Nothing of it is committed, so the group reads it again.
+            // None of it is committed, so the group reads it again.
             return Future.failedFuture(new RequestRefused(
                     ProblemCode.RETRIABLE, "Slow streams are using a fifth of http.max.buffered.bytes."));
         }
@@ -230,6 +236,6 @@ final class GroupStream {
             JsonObject place = record.toJsonObject();
             sent = sink.send(place.getInteger("partition") + ":" + (place.getLong("offset") + 1), record);
         }
-        return sent.compose(last -> answered(consumers.commit(groupId, name))); // What nobody got is read again.
+        return sent.compose(last -> answered(consumers.commit(groupId, name))); // Undelivered records are read again.
     }
 }

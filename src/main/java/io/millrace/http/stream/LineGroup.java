@@ -17,12 +17,12 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 
-/** Lines that are appended together; a line that is no record has its problem in its place. Confined to its stream. */
+/** A group of lines that are appended together. An invalid line is represented by its error. Confined to its stream. */
 final class LineGroup {
-    /** From here on a group is worth an append of its own. */
+    /** The size at which a group is appended on its own. */
     static final int FULL_BYTES = 256 << 10;
 
-    /** What became of a line before it was appended: nothing yet, or a problem. */
+    /** Each line's error before the append, or empty if it is valid. */
     private final List<Optional<Problem>> lines = new ArrayList<>();
 
     private List<IncomingRecord> records = new ArrayList<>();
@@ -48,10 +48,10 @@ final class LineGroup {
         return sizeBytes >= FULL_BYTES;
     }
 
-    /** Appends the records; the future completes when the answers are known. */
+    /** Appends the records. The future completes when the results are known. */
     Future<List<Outcome<Placed>>> produceTo(RecordProducer producer, TopicRegistration topic) {
         placed = records.isEmpty() ? Future.succeededFuture(List.of()) : producer.produce(topic, records);
-        records = List.of(); // Their bytes are in batches now.
+        records = List.of(); // Their bytes have been copied into batches.
         return placed;
     }
 
@@ -59,7 +59,7 @@ final class LineGroup {
         return placed.isComplete();
     }
 
-    /** A line for each line. */
+    /** Returns one result line per input line. */
     Buffer answers() {
         StringBuilder text = new StringBuilder(lines.size() * 40);
         Iterator<Outcome<Placed>> outcomes = placed.succeeded()

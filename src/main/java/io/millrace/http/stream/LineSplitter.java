@@ -3,8 +3,8 @@ package io.millrace.http.stream;
 import java.util.Arrays;
 
 /**
- * Cuts a stream of bytes into lines; each line is a range of an array that is not reused, so that slices of it stay valid.
- * Confined to its stream. Blank lines are passed over.
+ * Splits a byte stream into lines, skipping blank ones. Each line is a range of an array that is never reused, so
+ * slices of it stay valid. Confined to its stream.
  */
 final class LineSplitter {
     private static final byte[] NOTHING = {};
@@ -14,7 +14,7 @@ final class LineSplitter {
 
     private long lines;
 
-    /** Takes a line; its number counts from 1, those without a record included. */
+    /** Receives a line. Line numbers start at 1 and count lines without a record too. */
     interface LineHandler {
         void line(byte[] bytes, int from, int length, long number);
     }
@@ -24,9 +24,9 @@ final class LineSplitter {
     }
 
     /**
-     * Hands over the lines that end in this chunk.
+     * Emits the lines that end in this chunk.
      *
-     * @return false when the line that has begun is longer than allowed
+     * @return false if the partial line exceeds the maximum length
      */
     boolean feed(byte[] chunk, LineHandler handler) {
         int start = rest.length == 0 ? 0 : endBegunLine(chunk, handler);
@@ -42,7 +42,7 @@ final class LineSplitter {
         return rest.length <= maxLineBytes;
     }
 
-    /** Completes the line that began in chunks before this one, as far as it goes; returns where the next one starts. */
+    /** Extends the partial line from earlier chunks, completing it if possible. Returns where the next line starts. */
     private int endBegunLine(byte[] chunk, LineHandler handler) {
         int end = 0;
         while (end < chunk.length && chunk[end] != '\n') {
@@ -59,7 +59,7 @@ final class LineSplitter {
         return end + 1;
     }
 
-    /** Hands over the last line if nothing ends it. */
+    /** Emits the last line if it is unterminated. */
     void end(LineHandler handler) {
         hand(rest, 0, rest.length, handler);
         rest = NOTHING;

@@ -3,27 +3,27 @@ package io.millrace.http.stream;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 
-/** Where the records of a stream go: a connection that can be behind. Owned by the event loop of its connection. */
+/** The destination of a stream's records: a connection with backpressure. Owned by the connection's event loop. */
 interface StreamSink {
     /**
      * Sends one record.
      *
-     * @param id positions behind it, by which a client resumes
-     * @return completes when it is on its way, behind those before it; fails when the client is gone
+     * @param id the positions after this record, from which a client resumes
+     * @return completes when the record has been written after all earlier ones; fails if the client has disconnected
      */
     Future<Void> send(String id, Buffer record);
 
-    /** Says that the stream is alive though there is nothing to send. */
+    /** Sends a keep-alive on an idle stream. */
     void keepAlive();
 
     /** Ends the stream with a reason. */
     void fail(String reason);
 
-    /** Whether nothing should be sent until {@link #onDrain} says so. */
+    /** Returns whether sending should pause until {@link #onDrain} fires. */
     boolean isFull();
 
     void onDrain(Runnable drained);
 
-    /** Has {@code ended} run once or more when the connection or the stream is over. */
+    /** Runs {@code ended} at least once when the connection or the stream ends. */
     void onEnd(Runnable ended);
 }

@@ -19,9 +19,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a stream begins: behind the last event of an earlier one, or at an offset or a time. Immutable.
+ * The start of a stream: after the last event of an earlier stream, or at an offset or a timestamp. Immutable.
  *
- * @param resumed positions of an earlier stream by partition; empty for a new one
+ * @param resumed the positions of an earlier stream by partition; empty for a new stream
  */
 record StreamStart(Map<Integer, Long> resumed, List<Integer> partitions, TopicPlace from) {
     private static final int ALL = -1;
@@ -40,7 +40,7 @@ record StreamStart(Map<Integer, Long> resumed, List<Integer> partitions, TopicPl
         return new StreamStart(lastEventId == null ? Map.of() : read(lastEventId), partitions, from(query));
     }
 
-    /** A number alone is an offset, and {@code timestamp} is a name of its own for a time. */
+    /** A bare number is an offset. The {@code timestamp} parameter is a separate way to give a time. */
     private static TopicPlace from(MultiMap query) {
         if (query.contains("timestamp")) {
             return TopicPlace.read("timestamp", "timestamp:" + query.get("timestamp"));
@@ -49,7 +49,7 @@ record StreamStart(Map<Integer, Long> resumed, List<Integer> partitions, TopicPl
         return TopicPlace.read("from", OFFSET.matcher(from).matches() ? "offset:" + from : from);
     }
 
-    /** The id of an event: {@code partition:offset} of the next record of each, separated by commas. */
+    /** Formats an event ID: the comma-separated {@code partition:offset} of each partition's next record. */
     static String write(Map<Integer, Long> positions) {
         StringBuilder id = new StringBuilder();
         positions.forEach((partition, offset) ->
@@ -72,7 +72,7 @@ record StreamStart(Map<Integer, Long> resumed, List<Integer> partitions, TopicPl
         return positions;
     }
 
-    /** The first offset to send of each partition. */
+    /** Returns the first offset to send for each partition. */
     Future<Map<Integer, Long>> positions(TopicRegistration topic, RoutedOffsets offsets) {
         Map<Integer, Long> positions = new LinkedHashMap<>();
         List<Future<?>> found = new ArrayList<>();

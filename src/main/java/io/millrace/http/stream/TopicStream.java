@@ -30,9 +30,9 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * One client that follows a topic: read, send, wait until the client has taken it, read again.
+ * Streams a topic to one client in a loop: read, send, and wait for the client to catch up.
  *
- * <p>Owned by the event loop of its connection. Bounded: nothing is read while the client is behind, nor without room in memory.
+ * <p>Owned by the connection's event loop. Nothing is read while the client is behind or no memory is available.
  */
 final class TopicStream {
     private static final int READ_BYTES = 128 << 10;
@@ -96,7 +96,7 @@ final class TopicStream {
         read();
     }
 
-    /** Ends the stream; false when it had ended before. */
+    /** Ends the stream. Returns false if it had already ended. */
     boolean end() {
         boolean first = !ended;
         ended = true;
@@ -117,7 +117,7 @@ final class TopicStream {
         if (ended) {
             return;
         }
-        if (missingBytes > 0 && !backlog.take(missingBytes)) { // Reading the batch again would be in vain.
+        if (missingBytes > 0 && !backlog.take(missingBytes)) { // Reading the batch again now would not help.
             vertx.setTimer(PAUSE_MS, again -> await());
             return;
         }
@@ -147,7 +147,7 @@ final class TopicStream {
         }
         if (!memory.take(foundBytes)) {
             reading = false;
-            vertx.setTimer(PAUSE_MS, again -> read()); // Others hold the memory for a moment.
+            vertx.setTimer(PAUSE_MS, again -> read()); // Memory is temporarily exhausted.
             return;
         }
         reads.read(command)

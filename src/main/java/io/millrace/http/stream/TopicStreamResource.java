@@ -34,8 +34,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Follows a topic: as Server-Sent Events, which a client resumes by the id of the last one it has, or as messages of a WebSocket.
- * Thread-safe because it has no mutable state; each stream is owned by the event loop of its connection.
+ * Streams a topic as WebSocket messages, or as Server-Sent Events that a client can resume from its last event ID.
+ * Thread-safe because it has no mutable state; each stream is owned by its connection's event loop.
  */
 public final class TopicStreamResource {
     private static final Logger log = LoggerFactory.getLogger(TopicStreamResource.class);
@@ -88,7 +88,7 @@ public final class TopicStreamResource {
         return group(query::get).map(name -> Right.onGroup(READ, name)).stream().toList();
     }
 
-    /** The group that a stream reads for, where it names one: rights and stream read it here. */
+    /** Returns the group that a stream consumes for, if any. Shared by authorization and the stream. */
     private static Optional<String> group(Function<String, @Nullable String> query) {
         return Optional.ofNullable(query.apply("group"));
     }
@@ -143,7 +143,10 @@ public final class TopicStreamResource {
         }
     }
 
-    /** Where a group begins that has no position; it knows of no offset or time, and gives out partitions itself. */
+    /**
+     * Returns the reset policy for a group without committed offsets. A group stream cannot specify an offset, a
+     * timestamp or partitions.
+     */
     private static String beginning(MultiMap query) {
         for (String other : List.of("timestamp", "partition")) {
             if (query.contains(other)) {

@@ -6,7 +6,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.ServerWebSocket;
 import io.vertx.core.json.JsonObject;
 
-/** Messages of a WebSocket: {@code {"id": ..., "record": ...}}. Owned by the event loop of its connection. */
+/** Sends records as WebSocket messages: {@code {"id": ..., "record": ...}}. Owned by the connection's event loop. */
 final class WebSocketSink implements StreamSink {
     private final ServerWebSocket socket;
     private final SocketEnd end;

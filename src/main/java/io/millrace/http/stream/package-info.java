@@ -1,7 +1,7 @@
 /**
- * Requests and answers without an end: lines of JSON in and out, Server-Sent Events, WebSockets, all with back-pressure. Each
- * stream is owned by the event loop of its connection. May depend on the other {@code http} packages but the server, on service,
- * cluster, security.access and common.
+ * Streaming requests and responses with backpressure: JSON Lines in both directions, Server-Sent Events and WebSockets.
+ * Each stream is owned by its connection's event loop. May depend on the other {@code http} packages but the server, on
+ * service, cluster, security.access and common.
  */
 @NullMarked
 package io.millrace.http.stream;

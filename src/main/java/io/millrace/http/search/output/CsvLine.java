@@ -14,13 +14,13 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A record as one line for spreadsheets: where and when it is, its key, its headers, and its value or the fields of it that were asked
- * for. Texts that a spreadsheet would take for a formula begin with an apostrophe, which tells it that they are text.
+ * Writes a record as a CSV row: its location, timestamp, key, headers, and its value or the requested fields. Text that
+ * a spreadsheet would evaluate as a formula is prefixed with an apostrophe.
  *
  * <p>Confined to one worker at a time.
  */
 public final class CsvLine implements MatchWriter {
-    /** Spreadsheets take a file without it for one of their old character sets. */
+    /** Without it, spreadsheets assume a legacy character set. */
     private static final String BYTE_ORDER_MARK = "\uFEFF";
 
     /** The start of a cell that a spreadsheet would evaluate. */
@@ -34,7 +34,7 @@ public final class CsvLine implements MatchWriter {
         this.fields = List.copyOf(fields);
     }
 
-    /** The first line. */
+    /** Returns the header row. */
     public String head() {
         StringJoiner line = new StringJoiner(",", BYTE_ORDER_MARK, "\r\n");
         line.add("partition").add("offset").add("time").add("key");
@@ -68,7 +68,7 @@ public final class CsvLine implements MatchWriter {
         return Payloads.text(payload, PayloadFormat.of(payload), Integer.MAX_VALUE);
     }
 
-    /** A string of JSON without its quotation marks; everything else as it is. */
+    /** Unquotes a JSON string, and returns any other value unchanged. */
     private static String plain(String json) {
         try (var parser = RecordJson.JSON.createParser(json)) {
             return json.startsWith("\"") && parser.nextToken() != null ? parser.getText() : json;
@@ -77,7 +77,10 @@ public final class CsvLine implements MatchWriter {
         }
     }
 
-    /** A text as one cell. Only its start is guarded, so a CSV parser gets the rest unchanged; common separators in it are quoted. */
+    /**
+     * Formats text as one cell. Only its start is guarded, so a CSV parser gets the rest unchanged; common separators
+     * in it are quoted.
+     */
     public static String cell(String text) {
         boolean formula =
                 FORMULA.matcher(text).lookingAt() && !NUMBER.matcher(text).matches();

@@ -14,8 +14,9 @@ import java.util.Base64;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A record as one line of JSON, whole, for files: keys and values that are JSON stand as such, with every digit of their numbers,
- * integers as numbers, text as strings, other bytes in base64; {@code key_format} and {@code value_format} say which.
+ * Writes a complete record as one JSON line of an export. JSON keys and values are embedded with their numbers intact,
+ * integers become numbers, text becomes strings, and other bytes become base64. {@code key_format} and {@code
+ * value_format} give the encoding.
  *
  * <p>Confined to one worker at a time.
  */
@@ -52,7 +53,7 @@ public final class ExportLine extends RecordJson {
         json.writeStringField(field + "_format", format.lowerName());
     }
 
-    /** Copies JSON without the white space between its tokens; numbers stay the text they are. */
+    /** Copies JSON without whitespace between tokens, preserving the text of numbers. */
     private static void onOneLine(JsonGenerator json, ByteBuffer payload) throws IOException {
         try (JsonParser parser = JSON.createParser(Payloads.bytes(payload))) {
             for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {

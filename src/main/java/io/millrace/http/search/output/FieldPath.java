@@ -16,9 +16,10 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A field of keys or values as filters name it, such as {@code value.customer["first name"]} or {@code value.items[0].price}. Immutable.
+ * The path of a key or value field in filter syntax, such as {@code value.customer["first name"]} or {@code
+ * value.items[0].price}. Immutable.
  *
- * @param steps names of fields as {@code String}, places in arrays as {@code Integer}
+ * @param steps field names as {@code String}, and array indexes as {@code Integer}
  */
 public record FieldPath(String text, boolean ofKey, List<Object> steps) {
     private static final int MAX_PATHS = 50;
@@ -30,7 +31,7 @@ public record FieldPath(String text, boolean ofKey, List<Object> steps) {
         steps = List.copyOf(steps);
     }
 
-    /** Several, with commas between them. */
+    /** Parses a comma-separated list of paths. */
     public static List<FieldPath> readAll(String text) {
         List<FieldPath> paths = new ArrayList<>();
         int at = 0;
@@ -78,7 +79,7 @@ public record FieldPath(String text, boolean ofKey, List<Object> steps) {
                         + " key or value fields, such as value.price,value[\"first name\"].");
     }
 
-    /** What a record has there, as the JSON that it is, cut where it is long; empty where it has nothing of the kind. */
+    /** Returns the field's JSON in a record, truncated if it is long, or empty if the record has no such field. */
     Optional<String> in(@Nullable ByteBuffer key, @Nullable ByteBuffer value) {
         ByteBuffer payload = ofKey ? key : value;
         if (payload == null) {

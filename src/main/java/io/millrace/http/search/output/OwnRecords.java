@@ -17,7 +17,7 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
 
-/** Records of the broker's own topics as what they mean: the event that its coordinators read out of them, as JSON. Stateless. */
+/** Decodes the records of internal topics to JSON, as the events that the coordinators read from them. Stateless. */
 final class OwnRecords {
     private static final Map<String, EventCodec<?>> CODECS = Map.of(
             InternalTopics.CONSUMER_OFFSETS, new GroupEventCodec(),
@@ -26,7 +26,7 @@ final class OwnRecords {
 
     private OwnRecords() {}
 
-    /** What a record of a topic means; empty for topics of others, and for kinds of records that nobody here knows. */
+    /** Decodes a record. Returns empty for user topics and unknown record types. */
     static Optional<String> meaning(String topic, CandidateRecord record) {
         EventCodec<?> codec = CODECS.get(topic);
         ByteBuffer key = record.key();
@@ -38,7 +38,7 @@ final class OwnRecords {
             return codec.decode(key.duplicate(), value == null ? null : value.duplicate())
                     .map(OwnRecords::toJson);
         } catch (RuntimeException notOurs) {
-            return Optional.empty(); // Of a newer version, or damaged: its bytes are shown.
+            return Optional.empty(); // The record is corrupt or from a newer version, so its raw bytes are shown.
         }
     }
 

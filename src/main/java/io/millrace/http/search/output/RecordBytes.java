@@ -16,8 +16,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A record as the bytes that it is, from the worker that finds it to whoever writes it elsewhere: timestamp, key, value, and the number of
- * headers with their names and values, each with its length before it and -1 for null. Stateless.
+ * Serializes a raw record for the handoff from the search worker to the producer. The format is the timestamp, key,
+ * value, header count, and the header names and values. Byte strings are length-prefixed, with -1 for null. Stateless.
  */
 public final class RecordBytes implements MatchWriter {
     private static final int NULL = -1;
@@ -49,10 +49,10 @@ public final class RecordBytes implements MatchWriter {
     }
 
     /**
-     * The record again, to be written.
+     * Deserializes a record for producing.
      *
-     * @param partition to write it to; empty lets its key decide
-     * @param keepsTime whether it keeps its timestamp
+     * @param partition the target partition, or empty to partition by key
+     * @param keepsTime whether the record keeps its timestamp
      */
     public static IncomingRecord read(byte[] bytes, Optional<Integer> partition, boolean keepsTime) {
         ByteBuffer in = ByteBuffer.wrap(bytes);

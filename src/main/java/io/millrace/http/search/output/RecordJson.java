@@ -7,7 +7,10 @@ import io.millrace.record.RecordBatch;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 
-/** A record as one JSON object: where and when it is, then the fields of a form. Confined to one worker at a time. */
+/**
+ * Writes a record as a JSON object: its location and timestamp, followed by the subclass's fields. Confined to one
+ * worker at a time.
+ */
 abstract class RecordJson implements MatchWriter {
     static final JsonFactory JSON = new JsonFactory();
 

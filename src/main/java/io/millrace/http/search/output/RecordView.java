@@ -17,8 +17,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A record as a person looks at it: JSON with everything the log knows of it. Keys, values and headers are text in the format they
- * are taken for, JSON and integers included, so that whoever parses this rounds no number; long ones are cut and say so.
+ * Renders a record for display, as JSON with all its log metadata. Keys, values and headers are strings in their
+ * detected format, even JSON and integers, so that parsers do not round numbers. Long ones are truncated and marked as
+ * such.
  *
  * <p>Confined to one worker at a time.
  */
@@ -39,7 +40,7 @@ public final class RecordView extends RecordJson {
         this.topic = topic;
     }
 
-    /** With values of so many bytes at most, keys and headers of a quarter of it. */
+    /** Limits values to this many bytes, and keys and headers to a quarter of that. */
     public static RecordView cutAt(int maxPayloadBytes) {
         return new RecordView(maxPayloadBytes, MAX_HEADERS, List.of(), "");
     }
@@ -48,12 +49,12 @@ public final class RecordView extends RecordJson {
         return new RecordView(Integer.MAX_VALUE, Integer.MAX_VALUE, List.of(), "");
     }
 
-    /** With some fields of their JSON beside them, however little of it is shown. */
+    /** Also extracts the given JSON fields, even if the payload is truncated. */
     public RecordView telling(List<FieldPath> fields) {
         return new RecordView(maxPayloadBytes, maxHeaders, fields, topic);
     }
 
-    /** With what records mean that the broker itself writes. */
+    /** Also decodes the records if this is an internal topic. */
     public RecordView of(String topicName) {
         return new RecordView(maxPayloadBytes, maxHeaders, told, topicName);
     }
@@ -89,7 +90,7 @@ public final class RecordView extends RecordJson {
         payload(json, field, new DecodedPayload(payload, Optional.empty()), payload, maxBytes);
     }
 
-    /** @param bytes those of the record, whose size is told */
+    /** @param bytes the record's original bytes, whose size is reported */
     private static void payload(
             JsonGenerator json, String field, DecodedPayload decoded, @Nullable ByteBuffer bytes, int maxBytes)
             throws IOException {

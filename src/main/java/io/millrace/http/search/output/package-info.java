@@ -1,6 +1,6 @@
 /**
- * Records that were found, as somebody wants to have them: as JSON to look at, as lines for files and spreadsheets, or as their own bytes.
- * Called on workers. May use common, cluster, coordinator, coordinator.group.event, coordinator.share, coordinator.transaction, filter,
+ * Output formats for search matches: JSON for display, JSON Lines and CSV for export, and raw bytes. Called on workers.
+ * May use common, cluster, coordinator, coordinator.group.event, coordinator.share, coordinator.transaction, filter,
  * http, http.decoding, http.records and record.
  */
 @NullMarked

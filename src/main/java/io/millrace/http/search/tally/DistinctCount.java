@@ -3,8 +3,8 @@ package io.millrace.http.search.tally;
 import java.nio.ByteBuffer;
 
 /**
- * About how many different byte strings were seen, in 4 KB of memory (HyperLogLog): the standard error is 1.6 %, and next to nothing while
- * there are few. Confined to one thread at a time.
+ * A HyperLogLog that estimates the number of distinct byte strings in 4 KB of memory. The standard error is 1.6%, and
+ * negligible for small counts. Confined to one thread at a time.
  */
 final class DistinctCount {
     private static final int INDEX_BITS = 12;
@@ -27,7 +27,7 @@ final class DistinctCount {
         for (int index = bytes.position(); index < bytes.limit(); index++) {
             hash = (hash ^ (bytes.get(index) & 0xff)) * FNV_PRIME;
         }
-        // FNV leaves its upper bits poorly mixed, and they choose the register.
+        // FNV mixes its upper bits poorly, and those select the register.
         hash = (hash ^ hash >>> 33) * 0xff51afd7ed558ccdL;
         hash = (hash ^ hash >>> 33) * 0xc4ceb9fe1a85ec53L;
         return hash ^ hash >>> 33;
@@ -41,7 +41,7 @@ final class DistinctCount {
             empty += register == 0 ? 1 : 0;
         }
         double estimate = BIAS * REGISTERS * REGISTERS / sum;
-        // Few are counted better by how many registers they have not reached.
+        // For small counts, linear counting of the empty registers is more accurate.
         return Math.round(
                 estimate <= 2.5 * REGISTERS && empty > 0 ? REGISTERS * Math.log((double) REGISTERS / empty) : estimate);
     }

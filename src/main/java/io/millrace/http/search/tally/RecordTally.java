@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Counts the records that it is asked about, and wants none: a search with it behind its filters finds nothing but figures.
- * Changed by one worker at a time; what it publishes may be read by anybody meanwhile.
+ * A filter that collects statistics and matches nothing. Placed after a search's other filters, it makes the search
+ * return only statistics. Updated by one worker at a time; its published snapshot may be read concurrently.
  */
 public final class RecordTally implements RecordFilter {
     private static final int RECORDS_BETWEEN_FIGURES = 10_000;
@@ -27,11 +27,11 @@ public final class RecordTally implements RecordFilter {
     private volatile Figures latest = figures();
 
     /**
-     * What was counted. Immutable.
+     * The collected statistics. Immutable.
      *
-     * @param distinctKeys about so many
-     * @param withoutValue tombstones
-     * @param timesMs of the oldest and the newest record; empty without records
+     * @param distinctKeys an estimate
+     * @param withoutValue the number of tombstones
+     * @param timesMs the oldest and newest timestamps; empty if there are no records
      */
     public record Figures(
             long records,
@@ -92,12 +92,12 @@ public final class RecordTally implements RecordFilter {
                 byPartition);
     }
 
-    /** As of some records ago, while a worker counts. */
+    /** Returns a recent snapshot. Safe to call while a worker is counting. */
     public Figures latest() {
         return latest;
     }
 
-    /** All that was counted; only while no worker counts. */
+    /** Returns the complete statistics. Must not be called while a worker is counting. */
     public Figures whole() {
         return figures();
     }

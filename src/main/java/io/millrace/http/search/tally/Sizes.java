@@ -1,6 +1,6 @@
 package io.millrace.http.search.tally;
 
-/** Sizes of many things: sum, largest, and how many are up to each of four bounds between two powers of two. Confined to one thread at a time. */
+/** A size histogram with sum and maximum, and four buckets per power of two. Confined to one thread at a time. */
 public final class Sizes {
     private static final int STEPS = 4;
 
@@ -19,10 +19,10 @@ public final class Sizes {
     }
 
     /**
-     * What is known of them. Immutable.
+     * A summary of the histogram. Immutable.
      *
-     * @param medianUpToBytes half of them are not larger than this
-     * @param mostUpToBytes the same of 99 in 100
+     * @param medianUpToBytes an upper bound of the median
+     * @param mostUpToBytes an upper bound of the 99th percentile
      */
     public record Summary(long count, long sumBytes, int largestBytes, int medianUpToBytes, int mostUpToBytes) {
         public long averageBytes() {
@@ -34,7 +34,7 @@ public final class Sizes {
         return new Summary(count, sumBytes, largestBytes, boundOf(0.5), boundOf(0.99));
     }
 
-    /** The first one whose bound is not below a size. */
+    /** Returns the first bucket whose upper bound is at least this size. */
     private static int step(int bytes) {
         if (bytes <= STEPS) {
             return Math.max(0, bytes - 1);

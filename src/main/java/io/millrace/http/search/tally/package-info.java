@@ -1,4 +1,4 @@
-/** Figures of many records in little memory: how many, how large, how many keys. Counted on workers. May use filter. */
+/** Record statistics in bounded memory: counts, sizes and distinct keys. Collected on workers. May use filter. */
 @NullMarked
 package io.millrace.http.search.tally;
 
