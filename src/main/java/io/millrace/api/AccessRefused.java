@@ -5,7 +5,7 @@ import io.millrace.security.access.ResourceKind;
 import io.millrace.security.access.ResourcePattern;
 import org.apache.kafka.common.protocol.Errors;
 
-/** The caller may not ask this at all; the answer is the one that Kafka has for the whole request. */
+/** An authorization failure for a whole request. The client gets Kafka's error response for that request. */
 public final class AccessRefused extends RuntimeException {
     private static final long serialVersionUID = 1;
 
@@ -16,18 +16,18 @@ public final class AccessRefused extends RuntimeException {
         this.error = error;
     }
 
-    /** Somebody may not do this. */
+    /** Creates the failure for a denied operation. */
     static AccessRefused of(RequestContext context, Operation operation, ResourceKind kind, String name) {
         return new AccessRefused(error(kind), complaint(context, operation, kind, name));
     }
 
-    /** Says who may not do what. */
+    /** Returns a message that names the principal and the denied operation. */
     public static String complaint(RequestContext context, Operation operation, ResourceKind kind, String name) {
         return context.principal() + " is not authorized to " + operation + " " + new ResourcePattern(kind, name, false)
                 + ".";
     }
 
-    /** What Kafka says to those who may not touch a resource of this kind. */
+    /** Returns Kafka's authorization error for a resource type. */
     public static Errors error(ResourceKind kind) {
         return switch (kind) {
             case TOPIC -> Errors.TOPIC_AUTHORIZATION_FAILED;

@@ -4,8 +4,9 @@ import io.millrace.cluster.BrokerRegistration;
 import io.millrace.cluster.BrokerRegistration.Endpoint;
 
 /**
- * Where a client is told to find a broker: the endpoint registered for the listener it came in on, and where no host is
- * registered the address on which it reached this node, so that there is no wrong setting to make. Immutable.
+ * The broker address advertised to a client: the endpoint registered for the listener that it connected to. If no host
+ * is registered, the address on which the client reached this broker is used, so there is nothing to misconfigure.
+ * Immutable.
  */
 public record AdvertisedAddress(String host, int port) {
     public static AdvertisedAddress of(BrokerRegistration broker, RequestContext context) {

@@ -15,8 +15,8 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 
 /**
- * Every Kafka API this node answers: key, versions, handler. What is not listed here does not exist for a client, and
- * ApiVersions answers from this table. Immutable.
+ * The Kafka APIs that this broker serves, with their versions and handlers. Unlisted APIs are unsupported, and
+ * ApiVersions is served from this table. Immutable.
  */
 public final class ApiTable {
     private final Map<ApiKeys, Entry> entries;
@@ -29,22 +29,22 @@ public final class ApiTable {
         this.watch = watch;
     }
 
-    /** This table for clients that may do what the rules of this control let them. */
+    /** Returns a copy of this table that authorizes requests with {@code control}. */
     public ApiTable controlledBy(AccessControl control) {
         return new ApiTable(entries, control, watch);
     }
 
-    /** This table with somebody who sees every request. */
+    /** Returns a copy of this table with an observer of all requests. */
     public ApiTable watched(ApiWatch watch) {
         return new ApiTable(entries, access, watch);
     }
 
-    /** Who sees the requests. */
+    /** Returns the request observer. */
     public ApiWatch watch() {
         return watch;
     }
 
-    /** Who may do what here. */
+    /** Returns the authorizer. */
     public AccessControl access() {
         return access;
     }
@@ -54,7 +54,7 @@ public final class ApiTable {
         return new Builder();
     }
 
-    /** The entry of a key; empty when this node does not answer it. */
+    /** Returns the entry for a key; empty if this broker does not serve it. */
     public Optional<Entry> find(ApiKeys key) {
         return Optional.ofNullable(entries.get(key)).filter(Entry::isOffered);
     }
@@ -64,7 +64,7 @@ public final class ApiTable {
         return entries.values().stream().filter(Entry::isOffered).toList();
     }
 
-    /** One API: its versions and who answers it. Immutable. */
+    /** One API with its versions and handler. Immutable. */
     public static final class Entry {
         private final ApiKeys key;
         private final short minVersion;
@@ -100,17 +100,17 @@ public final class ApiTable {
             return maxVersion;
         }
 
-        /** Whether it exists for clients now: not before every node of the cluster knows what comes of it. */
+        /** Returns whether the API is available, which requires that every broker in the cluster supports it. */
         private boolean isOffered() {
             return offered.getAsBoolean();
         }
 
-        /** Whether requests of this version are answered. */
+        /** Returns whether this version is supported. */
         public boolean supports(short version) {
             return version >= minVersion && version <= maxVersion;
         }
 
-        /** Hands a decoded request of this key to its handler, if the client may send it. */
+        /** Authorizes a decoded request and passes it to the handler. */
         public Future<? extends ApiMessage> handle(RequestContext context, ApiMessage request) {
             if (context.access() != Access.EVERYTHING) {
                 Optional<AccessRefused> missing = need.missing(context, request);
@@ -122,28 +122,31 @@ public final class ApiTable {
         }
     }
 
-    /** Collects entries; each key once. Confined to the start of the node. */
+    /** Collects entries, one per key. Confined to broker startup. */
     public static final class Builder {
         private final Map<ApiKeys, Entry> entries = new EnumMap<>(ApiKeys.class);
 
         private Builder() {}
 
-        /** Lists a handler for the versions {@code minVersion} to {@code maxVersion}, both inclusive; for nodes and super users only. */
+        /**
+         * Registers a handler for versions {@code minVersion} to {@code maxVersion} inclusive, for brokers and super
+         * users only.
+         */
         public <Q extends ApiMessage, R extends ApiMessage> Builder add(
                 ApiKeys key, int minVersion, int maxVersion, ApiHandler<Q, R> handler) {
             return add(key, minVersion, maxVersion, Need.onCluster(Operation.CLUSTER_ACTION), handler);
         }
 
-        /** The same for whoever has what its requests need. */
+        /** Registers a handler for callers that have the required permissions. */
         public <Q extends ApiMessage, R extends ApiMessage> Builder add(
                 ApiKeys key, int minVersion, int maxVersion, Need<Q> need, ApiHandler<Q, R> handler) {
             return put(key, minVersion, maxVersion, need, handler, () -> true);
         }
 
         /**
-         * The same for an API that clients are not told of at all times.
+         * Registers a handler for an API that is not always advertised.
          *
-         * @param offered whether they are now; asked with each request
+         * @param offered whether it is currently advertised; evaluated for each request
          */
         public <Q extends ApiMessage, R extends ApiMessage> Builder addWhile(
                 BooleanSupplier offered,
@@ -176,8 +179,8 @@ public final class ApiTable {
         }
 
         /**
-         * Lists a handler that describes the table it is part of to everybody, such as ApiVersions. It must not read the table
-         * before it is asked its first question.
+         * Registers a handler that is open to all clients and describes this table, such as ApiVersions. It must not
+         * read the table before its first request.
          */
         public <Q extends ApiMessage, R extends ApiMessage> Builder addDescribing(
                 ApiKeys key, int minVersion, int maxVersion, Function<ApiTable, ApiHandler<Q, R>> handlerOf) {
@@ -199,8 +202,8 @@ public final class ApiTable {
             return (Need<ApiMessage>) need;
         }
 
-        // Safe as long as each key is listed with a handler of its own message types: the decoder makes requests of
-        // exactly the type that belongs to the key.
+        // Safe as long as each key is registered with a handler of its own message types, because the decoder creates
+        // exactly the request type of the key.
         @SuppressWarnings("unchecked")
         private static ApiHandler<ApiMessage, ? extends ApiMessage> erase(
                 ApiHandler<? extends ApiMessage, ? extends ApiMessage> handler) {

@@ -5,9 +5,12 @@ import java.util.Optional;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 
-/** Sees every request with its answer, and may hold back what must not go unseen. Called on the event loops of the connections. */
+/**
+ * Observes every request and its response, and can block requests that must not go unrecorded. Called on the
+ * connections' event loops.
+ */
 public interface ApiWatch {
-    /** Looks away. */
+    /** An observer that does nothing. */
     ApiWatch NONE = new ApiWatch() {
         @Override
         public Optional<AccessRefused> obstacle(ApiKeys key) {
@@ -21,17 +24,20 @@ public interface ApiWatch {
         public void login(AuditedCaller who, String mechanism, String complaint) {}
     };
 
-    /** Why requests of an API are refused now; empty when they are not. */
+    /** Returns the reason why requests of an API are currently rejected, if any. */
     Optional<AccessRefused> obstacle(ApiKeys key);
 
-    /** A request was done or refused. The records in it are gone, and those in the answer must not be touched. */
+    /**
+     * Called when a request has completed or been rejected. The request's records are already released, and the
+     * response's must not be touched.
+     */
     void answered(RequestContext context, ApiKeys key, ApiMessage request, ApiMessage answer);
 
     /**
-     * Somebody logged in, or could not.
+     * Called after an authentication attempt.
      *
-     * @param who with the name that was given
-     * @param complaint why it was refused, without anything that was sent; empty when it was not
+     * @param who the caller, with the name that it presented
+     * @param complaint the failure reason, without any client-supplied data; empty on success
      */
     void login(AuditedCaller who, String mechanism, String complaint);
 }

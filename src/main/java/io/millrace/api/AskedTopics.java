@@ -13,8 +13,9 @@ import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The topics that a request names, as its caller may see them. Each name or id is read here once, for rights and work alike. Whoever may not
- * see a topic is refused under its name whether or not it exists, and its id is one that nobody has. Immutable.
+ * Resolves the topics in a request, subject to the caller's permissions. Each name or ID is resolved once, for both
+ * authorization and processing. For a topic that the caller may not describe, its name yields an authorization error
+ * whether or not it exists, and its ID is reported as unknown. Immutable.
  */
 public record AskedTopics(ClusterImage image, RequestContext context) {
     private static final Outcome<TopicRegistration> REFUSED = Outcome.refused(
@@ -24,7 +25,7 @@ public record AskedTopics(ClusterImage image, RequestContext context) {
     private static final Outcome<TopicRegistration> UNKNOWN_ID =
             Outcome.refused(Reason.UNKNOWN_TOPIC_ID, "The topic ID does not exist.");
 
-    /** The topic of a name, with which something is to be done. */
+    /** Resolves a topic by name and authorizes the operation. */
     public Outcome<TopicRegistration> named(Operation operation, String name) {
         if (!context.may(operation, TOPIC, name)) {
             return REFUSED;
@@ -32,7 +33,7 @@ public record AskedTopics(ClusterImage image, RequestContext context) {
         return image.topic(name).map(Outcome::done).orElse(UNKNOWN);
     }
 
-    /** The topic of an id, with which something is to be done. */
+    /** Resolves a topic by ID and authorizes the operation. */
     public Outcome<TopicRegistration> of(Operation operation, Uuid id) {
         Optional<TopicRegistration> topic = image.topic(TopicIds.of(id));
         if (topic.isEmpty() || !context.may(DESCRIBE, TOPIC, topic.get().name())) {
@@ -41,35 +42,35 @@ public record AskedTopics(ClusterImage image, RequestContext context) {
         return context.may(operation, TOPIC, topic.get().name()) ? Outcome.done(topic.get()) : REFUSED;
     }
 
-    /** Whether an id is that of a topic which the caller may not see. */
+    /** Returns whether an ID belongs to a topic that the caller may not describe. */
     public boolean hides(Uuid id) {
         return image.topic(TopicIds.of(id))
                 .filter(topic -> !context.may(DESCRIBE, TOPIC, topic.name()))
                 .isPresent();
     }
 
-    /** What a caller hears who may not do something with a topic, and knows it. */
+    /** Returns the authorization error for a topic that the caller knows about. */
     public static Outcome<TopicRegistration> refused() {
         return REFUSED;
     }
 
     /**
-     * The topic of a part of a request.
+     * Resolves the topic of one request entry.
      *
-     * @param byId whether this version of the request has ids instead of names
+     * @param byId whether this request version uses IDs instead of names
      */
     public Outcome<TopicRegistration> find(Operation operation, boolean byId, @Nullable String name, Uuid id) {
         return byId ? of(operation, id) : named(operation, name == null ? "" : name);
     }
 
-    /** The id of a topic to be told; zero where there is none for the caller. */
+    /** Returns the topic ID for a response; zero if the topic does not exist or is hidden from the caller. */
     public Uuid idOf(String name) {
         return named(DESCRIBE, name) instanceof Outcome.Done<TopicRegistration> known
                 ? TopicIds.wire(known.value().id())
                 : Uuid.ZERO_UUID;
     }
 
-    /** A name, where something may be done with the topic of that name if there is one. */
+    /** Authorizes an operation on a topic name, whether or not the topic exists. */
     public Outcome<String> name(Operation operation, String name) {
         return context.may(operation, TOPIC, name) ? Outcome.done(name) : REFUSED.map(TopicRegistration::name);
     }

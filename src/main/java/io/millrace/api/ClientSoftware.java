@@ -1,10 +1,13 @@
 package io.millrace.api;
 
-/** The library that a client uses, as it says itself (KIP-511); empty words where it does not. Immutable. */
+/**
+ * The name and version of a client's library, as reported by the client (KIP-511); empty strings if not reported.
+ * Immutable.
+ */
 public record ClientSoftware(String name, String version) {
     public static final ClientSoftware UNKNOWN = new ClientSoftware("", "");
 
-    /** A connection keeps both words, and a client can send 32 KB of each. */
+    /** A connection retains both strings, and a client can send 32 KB of each. */
     private static final int MAX_CHARS = 200;
 
     public ClientSoftware {

@@ -3,7 +3,7 @@ package io.millrace.api;
 import io.millrace.config.ConfigSource;
 import io.millrace.config.key.ConfigType;
 
-/** Numbers that Kafka's protocol has for config sources and types. */
+/** The Kafka protocol's codes for config sources and types. */
 public final class ConfigCodes {
     /** Source of a logger's level. */
     public static final byte DYNAMIC_BROKER_LOGGER = 6;

@@ -5,18 +5,18 @@ import io.millrace.common.Refusal;
 import java.util.Optional;
 import org.apache.kafka.common.protocol.Errors;
 
-/** The only mapping of refusals to Kafka's error codes. */
+/** The single mapping from internal errors to Kafka error codes. */
 public final class ErrorCodes {
     private ErrorCodes() {}
 
-    /** The error of an outcome; none when the operation was done. */
+    /** Returns the error of an outcome; NONE on success. */
     public static Errors of(Outcome<?> outcome) {
         return outcome instanceof Outcome.Refused<?> refused
                 ? of(refused.refusal().reason())
                 : Errors.NONE;
     }
 
-    /** The error of a refusal that may not have been made. */
+    /** Returns the code of an optional error; NONE if it is empty. */
     public static Errors of(Optional<Refusal> refusal) {
         return refusal.map(made -> of(made.reason())).orElse(Errors.NONE);
     }
@@ -27,7 +27,7 @@ public final class ErrorCodes {
             case UNKNOWN_TOPIC_ID -> Errors.UNKNOWN_TOPIC_ID;
             case INCONSISTENT_TOPIC_ID -> Errors.INCONSISTENT_TOPIC_ID;
             case NOT_LEADER, SEPARATED -> Errors.NOT_LEADER_OR_FOLLOWER;
-            // As Kafka says it outside of Metadata; a consumer that fetches ends itself on LEADER_NOT_AVAILABLE.
+            // As in Kafka outside of Metadata; LEADER_NOT_AVAILABLE in a fetch is fatal to a consumer.
             case LEADER_NOT_AVAILABLE -> Errors.NOT_LEADER_OR_FOLLOWER;
             case FENCED_LEADER_EPOCH -> Errors.FENCED_LEADER_EPOCH;
             case UNKNOWN_LEADER_EPOCH -> Errors.UNKNOWN_LEADER_EPOCH;
@@ -112,7 +112,7 @@ public final class ErrorCodes {
             case STREAMS_INVALID_TOPOLOGY -> Errors.STREAMS_INVALID_TOPOLOGY;
             case UNSUPPORTED_VERSION -> Errors.UNSUPPORTED_VERSION;
             case SHUTTING_DOWN -> Errors.NOT_LEADER_OR_FOLLOWER;
-            // What a Kafka answers whose remote storage fails: its clients log it and ask again.
+            // What Kafka returns when remote storage fails; its clients log it and retry.
             case UNKNOWN_SERVER_ERROR, RECORDS_UNREADABLE -> Errors.UNKNOWN_SERVER_ERROR;
         };
     }

@@ -1,18 +1,18 @@
 package io.millrace.api;
 
-/** Kafka's features that can be switched on a running cluster, and how far this node goes in each. Stateless. */
+/** Kafka's cluster feature flags and this broker's level for each. Stateless. */
 public final class Features {
-    /** By it producers know that each of their transactions gets an epoch of its own (KIP-890). */
+    /** Tells producers that each of their transactions gets its own epoch (KIP-890). */
     public static final String TRANSACTION_VERSION = "transaction.version";
 
-    /** Up to which kind of metadata change all nodes of the cluster follow; raised by the cluster itself. */
+    /** The metadata feature level that all brokers support. The cluster raises it automatically. */
     public static final String METADATA_LEVEL = "millrace.metadata.level";
 
     private static final short EPOCH_FOR_EACH_TRANSACTION = 2;
 
     private Features() {}
 
-    /** Zero stands for a feature that is off, or that this node does not have. */
+    /** Returns a feature's level; zero if it is disabled or unknown to this broker. */
     public static short level(String feature) {
         return feature.equals(TRANSACTION_VERSION) ? EPOCH_FOR_EACH_TRANSACTION : 0;
     }

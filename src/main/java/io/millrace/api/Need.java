@@ -10,22 +10,23 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a request needs of who asks, before its handler sees it; it stands beside the handler in the table. Where a request names several
- * things, the handler asks for each as it reads the name ({@link AskedTopics}, {@link RequestContext#may}). Stateless.
+ * The permissions that a request requires, checked before its handler runs and registered with the handler in the
+ * table. If a request names several resources, the handler authorizes each as it reads it ({@link AskedTopics}, {@link
+ * RequestContext#may}). Stateless.
  *
  * @param <Q> generated request message
  */
 @FunctionalInterface
 public interface Need<Q extends ApiMessage> {
-    /** Why a request is refused as a whole; empty when it is not. */
+    /** Returns the reason for denying the whole request, if any. */
     Optional<AccessRefused> missing(RequestContext context, Q request);
 
-    /** Everybody may ask; what there is to ask for, the handler does. */
+    /** Requires no permission up front; the handler does any authorization. */
     static <Q extends ApiMessage> Need<Q> nothing() {
         return (context, request) -> Optional.empty();
     }
 
-    /** One of these operations on the cluster as a whole. */
+    /** Requires any one of these operations on the cluster. */
     static <Q extends ApiMessage> Need<Q> onCluster(Operation... operations) {
         return (context, request) -> {
             for (Operation operation : operations) {
@@ -38,12 +39,12 @@ public interface Need<Q extends ApiMessage> {
         };
     }
 
-    /** An operation on the one thing that a request names. */
+    /** Requires an operation on the single resource that a request names. */
     static <Q extends ApiMessage> Need<Q> on(Operation operation, ResourceKind kind, Function<Q, String> name) {
         return (context, request) -> context.missing(operation, kind, name.apply(request));
     }
 
-    /** An operation on everything that a request names; null stands for nothing. */
+    /** Requires an operation on every resource that a request names; null means none. */
     static <Q extends ApiMessage> Need<Q> onEach(
             Operation operation, ResourceKind kind, Function<Q, @Nullable List<String>> names) {
         return (context, request) -> {
@@ -56,7 +57,7 @@ public interface Need<Q extends ApiMessage> {
         };
     }
 
-    /** This and another one. */
+    /** Requires both this and {@code other}. */
     default Need<Q> and(Need<Q> other) {
         return (context, request) -> missing(context, request).or(() -> other.missing(context, request));
     }

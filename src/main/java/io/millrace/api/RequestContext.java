@@ -7,14 +7,14 @@ import io.millrace.security.access.ResourceKind;
 import java.util.Optional;
 
 /**
- * Who sent a request and how: what a handler may need besides the request itself. Confined to the connection's event
- * loop.
+ * The caller and connection of a request: everything a handler needs besides the request itself. Confined to the
+ * connection's event loop.
  */
 public interface RequestContext {
     /** Version of the request, as in its header. */
     short apiVersion();
 
-    /** By which a client knows the answer to its request. */
+    /** The ID with which the client matches the response to its request. */
     default int correlationId() {
         return 0;
     }
@@ -28,60 +28,60 @@ public interface RequestContext {
     /** Address the client connects from, for logs. */
     String clientAddress();
 
-    /** Host name or address on which the client reached this node; advertised when nothing else is configured. */
+    /** Host name or address on which the client reached this broker; advertised when nothing else is configured. */
     String localHost();
 
-    /** Port on which the client reached this node. */
+    /** Port on which the client reached this broker. */
     int localPort();
 
     /** Name of the listener, for example {@code PLAINTEXT}. */
     String listener();
 
-    /** Who is asking, with the groups that the login brought; {@code User:ANONYMOUS} where nobody had to say. */
+    /** The authenticated caller and its groups; {@code User:ANONYMOUS} without authentication. */
     Caller caller();
 
-    /** Who is asking, as {@code User:name}. */
+    /** The caller's principal, as {@code User:name}. */
     default String principal() {
         return caller().principal();
     }
 
-    /** Whether the client has shown who it is, and not by a delegation token that somebody made. */
+    /** Whether the client authenticated by a means other than a delegation token. */
     default boolean provedItself() {
         return false;
     }
 
-    /** What the client said of its software on this connection. */
+    /** The software that the client reported on this connection. */
     default ClientSoftware software() {
         return ClientSoftware.UNKNOWN;
     }
 
-    /** The client says what its software is. */
+    /** Records the software that the client reports. */
     default void isRunning(ClientSoftware software) {}
 
-    /** Whether the client speaks TLS. */
+    /** Whether the connection uses TLS. */
     default boolean isEncrypted() {
         return false;
     }
 
-    /** Whether nobody between the client and this node can read along: over TLS, or on one machine. */
+    /** Whether the connection is safe from eavesdropping: it uses TLS or stays on one machine. */
     default boolean isConfidential() {
         return false;
     }
 
-    /** The login of the connection. */
+    /** The connection's SASL exchange. */
     default SaslDialog sasl() {
         return SaslDialog.NONE;
     }
 
-    /** What the client may do. */
+    /** The client's permissions. */
     Access access();
 
-    /** Whether the client may do something with a thing of this name. */
+    /** Whether the client is authorized for an operation on the named resource. */
     default boolean may(Operation operation, ResourceKind kind, String name) {
         return access().allows(operation, kind, name);
     }
 
-    /** Why a request that is about this thing alone is refused; empty when it is not. */
+    /** Returns the reason for denying a request for this single resource, if any. */
     default Optional<AccessRefused> missing(Operation operation, ResourceKind kind, String name) {
         return may(operation, kind, name)
                 ? Optional.empty()
@@ -89,28 +89,29 @@ public interface RequestContext {
     }
 
     /**
-     * Counts partitions that are to be created or deleted into the quota of the client.
+     * Charges partitions to be created or deleted against the client's mutation quota.
      *
-     * @param refuses whether the client knows what it means to be refused; one that does not is let through, and told to wait
-     * @return whether the client may do it now
+     * @param refuses whether the client understands the quota error; if not, the request is allowed and the client is
+     *     throttled
+     * @return whether the request may proceed
      */
     default boolean mayChange(int partitions, boolean refuses) {
         return true;
     }
 
-    /** Has the client be quiet for a while after the answer, whatever its quotas are. */
+    /** Throttles the client after this response, regardless of its quotas. */
     default void slowDown(long waitMs) {}
 
-    /** Do not answer this request (produce with acks=0). */
+    /** Sends no response to this request (produce with acks=0). */
     void suppressResponse();
 
     /**
-     * Has something done when the connection has ended, whoever ended it; on its event loop, which must not be blocked.
+     * Registers an action to run when either side closes the connection. It runs on the event loop and must not block.
      *
-     * @param about what it is about: a later action about an equal thing takes its place
+     * @param about the action's key: a later action with an equal key replaces it
      */
     default void whenClosed(Object about, Runnable action) {}
 
-    /** Closes the connection once the answers before this one are out; says why in the log. */
+    /** Closes the connection after earlier responses are sent, and logs the reason. */
     void closeConnection(String reason);
 }

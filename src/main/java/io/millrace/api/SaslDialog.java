@@ -7,9 +7,9 @@ import org.apache.kafka.common.message.SaslHandshakeRequestData;
 import org.apache.kafka.common.message.SaslHandshakeResponseData;
 import org.apache.kafka.common.protocol.Errors;
 
-/** The login of one connection, as its requests meet it. Confined to the connection's event loop. */
+/** The SASL exchange of one connection, as seen by request handlers. Confined to the connection's event loop. */
 public interface SaslDialog {
-    /** On listeners without a login: this is not the moment for one, as Kafka says there. */
+    /** For listeners without SASL: rejects SASL requests as being in the wrong state, as Kafka does. */
     SaslDialog NONE = new SaslDialog() {
         @Override
         public boolean isUnderWay() {
@@ -32,12 +32,12 @@ public interface SaslDialog {
         }
     };
 
-    /** Whether the client has chosen a mechanism and owes its messages. */
+    /** Returns whether the client has chosen a mechanism and has yet to complete it. */
     boolean isUnderWay();
 
-    /** The client chooses a mechanism. */
+    /** Handles the client's choice of mechanism. */
     Future<SaslHandshakeResponseData> handshake(RequestContext context, SaslHandshakeRequestData request);
 
-    /** The client sends a message of that mechanism. */
+    /** Handles one message of the chosen mechanism. */
     Future<SaslAuthenticateResponseData> authenticate(RequestContext context, SaslAuthenticateRequestData request);
 }

@@ -3,11 +3,11 @@ package io.millrace.api;
 import io.millrace.common.TopicId;
 import org.apache.kafka.common.Uuid;
 
-/** Topic ids between the wire and the services. */
+/** Converts topic IDs between the wire type and the internal type. */
 public final class TopicIds {
     private TopicIds() {}
 
-    /** Zero for zero. */
+    /** Converts a wire ID; the zero ID maps to the zero ID. */
     public static TopicId of(Uuid id) {
         return id.equals(Uuid.ZERO_UUID)
                 ? TopicId.ZERO

@@ -28,7 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The partitions that this node leads, and comparisons of their records with a source. Thread-safe because it has no state. */
+/** The partitions that this broker leads, and comparisons of their records with a source. Thread-safe because it has no state. */
 final class LedPartitions {
     private static final int READ_BYTES = 64 << 10;
 
@@ -42,7 +42,7 @@ final class LedPartitions {
         this.directory = directory;
     }
 
-    /** Those that are online and have applied the leader epoch of the metadata. */
+    /** Returns the partitions that are online and have applied the metadata's leader epoch. */
     List<HostedPartition> of(Collection<TopicRegistration> topics) {
         return topics.stream()
                 .flatMap(topic -> topic.partitions().stream()

@@ -20,8 +20,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Finds records that only the source has in topics that were promoted: a producer was not stopped, or a failover came first. The offset of
- * the cut-over is where the leader epochs of the source end in the local log. Confined to one context.
+ * Finds records of promoted topics that exist only at the source, because a producer was not stopped or a failover
+ * happened first. The cut-over offset is where the source's leader epochs end in the local log. Confined to one
+ * context.
  */
 final class LeftBehindWatch {
     private final Vertx vertx;
@@ -37,10 +38,11 @@ final class LeftBehindWatch {
     private record Checked(long cutOver, long sourceEnd, boolean hasRecords) {}
 
     /**
-     * What the source has of the partitions that this node leads. Immutable.
+     * The records that only the source has, for the partitions that this broker leads. Immutable.
      *
-     * @param offsets the number of offsets that were left behind, for the partitions that have any
-     * @param openTransactions the partitions with a transaction that was open at the cut-over and may still be committed at the source
+     * @param offsets the number of unmirrored offsets, for the partitions that have any
+     * @param openTransactions the partitions with a transaction that was open at the cut-over and may still be
+     *     committed at the source
      */
     record LeftBehind(Map<TopicPartition, Long> offsets, Set<TopicPartition> openTransactions) {}
 
@@ -54,7 +56,7 @@ final class LeftBehindWatch {
         links.keySet().retainAll(names);
     }
 
-    /** The topics that came by a link and are writable now. */
+    /** Returns the topics that a link mirrored and that are now writable. */
     static List<TopicRegistration> promoted(ClusterImage image, String link) {
         return image.mirrors().topics().entrySet().stream()
                 .filter(entry ->
@@ -98,7 +100,10 @@ final class LeftBehindWatch {
         });
     }
 
-    /** Without topics that the source mirrors from here by now. The leader of partition 0 also checks partitions that only the source has. */
+    /**
+     * Excludes topics that the source now mirrors from this cluster. The leader of partition 0 also checks partitions
+     * that only the source has.
+     */
     private Map<TopicPartition, Long> cutOvers(List<HostedPartition> partitions, List<FoundTopic> found) {
         Map<String, FoundTopic> byName = found.stream().collect(Collectors.toMap(FoundTopic::name, topic -> topic));
         Map<TopicPartition, Long> cutOvers = new HashMap<>();

@@ -9,7 +9,10 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** What this node's periodic work found wrong with a link, for its status and its alerts. Written by one context; read by any thread. */
+/**
+ * The errors that this broker's periodic tasks found for a link, for its status and alerts. Written by one context;
+ * read by any thread.
+ */
 public final class LinkHealth {
     private static final int MAX_NAMED = 10;
 

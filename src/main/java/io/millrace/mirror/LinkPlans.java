@@ -30,7 +30,7 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What links to other clusters would bring, before anything is changed. Thread-safe because it has no state. */
+/** Previews what a link would mirror, without changing anything. Stateless and thread-safe. */
 public final class LinkPlans {
     private final OpenLinks open;
     private final ClusterView cluster;
@@ -55,14 +55,14 @@ public final class LinkPlans {
     }
 
     /**
-     * What a link would bring, or why nothing.
+     * What a link would mirror.
      *
-     * @param topics with what becomes of each: done when it comes
-     * @param sizes bytes by topic, where the source tells them
-     * @param cut records by topic that only this cluster has, and that are cut from its logs when they follow the source
-     * @param users who have to be made here, since no Kafka tells what it knows of their passwords
-     * @param configuredGroups groups whose configs are mirrored
-     * @param droppedConfigs a message for each topic or group config that is not
+     * @param topics the outcome for each topic: successful if it would be mirrored
+     * @param sizes bytes by topic, if the source reports them
+     * @param cut by topic, the records that only this cluster has, which are truncated when mirroring starts
+     * @param users the users that must be recreated here, because Kafka does not expose their credentials
+     * @param configuredGroups the groups whose configs are mirrored
+     * @param droppedConfigs a message for each topic or group config that is not mirrored
      */
     public record Plan(
             List<FoundTopic> found,
@@ -74,14 +74,14 @@ public final class LinkPlans {
             List<String> configuredGroups,
             List<String> droppedConfigs) {}
 
-    /** Says what a link would bring; nothing is changed. */
+    /** Returns what a link would mirror. Changes nothing. */
     public Future<Plan> plan(MirrorLink wanted, boolean existing) {
         MirrorSource source = open.tentative(wanted);
         return source.topics(wanted.topics()::takes)
                 .compose(found -> decide(wanted, found, existing).compose(outcomes -> {
                     Future<Map<String, Long>> sizes = source.sizes(
                                     found.stream().map(FoundTopic::name).toList())
-                            .otherwise(Map.of()); // Needs a right that the rest does not need.
+                            .otherwise(Map.of()); // Requires a permission that the rest of the plan does not.
                     Future<Map<String, Long>> cut = existing
                             ? OwnRecords.count(cluster.image(), coming(outcomes), logs, source)
                             : Future.succeededFuture(Map.of());
@@ -134,7 +134,10 @@ public final class LinkPlans {
                 .map(LinkPlans::coming);
     }
 
-    /** Tries the changed settings of a link. Returns its mirrored topics if the source has none of them, and so is another cluster. */
+    /**
+     * Tests a link's changed config. Returns its mirror topics if the source has none of them, which indicates a
+     * different cluster.
+     */
     public Future<List<String>> foreignTopics(MirrorLink changed) {
         Map<String, TopicId> mirrored = MirrorDecisions.following(cluster.image(), changed.name()).stream()
                 .collect(Collectors.toMap(TopicRegistration::name, TopicRegistration::id));
@@ -194,10 +197,10 @@ public final class LinkPlans {
                 .toList();
     }
 
-    /** What a source says of who may do what there, and how much. Immutable. */
+    /** The ACLs and quotas of a source. Immutable. */
     public record Limits(List<AccessRule> rules, List<QuotaChange> quotas) {}
 
-    /** Asks a source for its access rules and its quotas, as far as they are wanted; nothing is changed. */
+    /** Fetches the source's ACLs and quotas, as requested. Changes nothing. */
     public Future<Limits> limits(MirrorLink wanted, boolean rules, boolean quotas) {
         MirrorSource source = open.tentative(wanted);
         Future<List<AccessRule>> allowed = rules ? source.rules() : Future.succeededFuture(List.of());

@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The periodic work for each link: topics, ACLs and group configs on the controller; committed offsets and records that were left behind on
- * every node. A source that does not respond delays no other link. Confined to one context.
+ * Runs the periodic tasks of each link: topics, ACLs and group configs on the controller; committed offsets and
+ * unmirrored records on every broker. An unresponsive source does not delay other links. Confined to one context.
  */
 final class LinkRounds {
     private static final Logger log = LoggerFactory.getLogger(LinkRounds.class);
@@ -82,7 +82,7 @@ final class LinkRounds {
             }
             MirrorSource source = now.source().get();
             Future<?> synced = now.link().options().paused() ? Future.succeededFuture() : sync(now, source);
-            // After the cut-over the source may be shut down. That is no error, and the last result stays.
+            // The source may be shut down after the cut-over. That is not an error, and the last result is kept.
             Future<?> watched = checkLeftBehind(now, source)
                     .onFailure(
                             failure -> log.debug("Cannot check the source of link {} for new records", link, failure));

@@ -29,7 +29,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Reads and writes the committed offsets of the groups that this node coordinates, whatever their type. Thread-safe because it has no state. */
+/** Reads and writes the committed offsets of the groups that this broker coordinates, whatever their type. Thread-safe because it has no state. */
 final class LocalGroups {
     private static final int PARTITIONS_PER_COMMIT = 1_000;
 
@@ -62,7 +62,7 @@ final class LocalGroups {
                 .orElse(List.of());
     }
 
-    /** How many partitions of the offsets topic this node leads. */
+    /** How many partitions of the offsets topic this broker leads. */
     int ledPartitions() {
         return (int) offsetsPartitions().stream()
                 .filter(partition -> partition.leader() == nodeId)
@@ -73,7 +73,7 @@ final class LocalGroups {
         return TYPES.contains(group.kind()) && link.groups().takes(group.id());
     }
 
-    /** The groups of a source that the link mirrors and that this node coordinates. */
+    /** The groups of a source that the link mirrors and that this broker coordinates. */
     List<FoundGroup> mirroredHere(MirrorLink link, List<FoundGroup> found) {
         List<PartitionRegistration> partitions = offsetsPartitions();
         return found.stream()
@@ -86,7 +86,7 @@ final class LocalGroups {
                 .toList();
     }
 
-    /** The groups that exist on this node. */
+    /** The groups that exist on this broker. */
     Future<List<FoundGroup>> list() {
         return groups.list(new ListGroups(Set.of(), Set.of()))
                 .compose(LocalGroups::require)

@@ -1,9 +1,9 @@
 package io.millrace.mirror;
 
 /**
- * How far a log of this cluster goes. Immutable.
+ * The end of a log in this cluster. Immutable.
  *
- * @param endOffset for consumers
- * @param leaderEpoch of its leader now; no record is of a later one
+ * @param endOffset the end offset visible to consumers
+ * @param leaderEpoch the current leader epoch; no record has a later one
  */
 public record LogTip(long endOffset, int leaderEpoch) {}

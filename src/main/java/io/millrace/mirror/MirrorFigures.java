@@ -7,15 +7,17 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** How far the mirrors that this node leads are behind, by link and topic. Thread-safe because it only reads. */
+/**
+ * Lag metrics of the mirror partitions that this broker leads, by link and topic. Thread-safe because it only reads.
+ */
 public final class MirrorFigures implements FigureSource {
     private final MirrorService mirrors;
     private final int maxSeries;
 
     /**
-     * Figures of mirrors.
+     * Creates the mirror metrics.
      *
-     * @param maxSeries topics with series of their own: those that are furthest behind
+     * @param maxSeries the limit on topics with their own series; the highest lags are kept
      */
     public MirrorFigures(MirrorService mirrors, int maxSeries) {
         this.mirrors = mirrors;

@@ -8,16 +8,16 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.function.Supplier;
 
-/** What is wrong with mirrors on this node, in sentences for whoever is on duty. Thread-safe because it only reads. */
+/** Describes the problems of this broker's mirrors, for operators. Thread-safe because it only reads. */
 public final class MirrorFindings {
     private final Supplier<Map<String, OpenLink>> links;
     private final long behindMaxMs;
 
     /**
-     * Findings about mirrors.
+     * Creates the checks.
      *
-     * @param links as this node has them now
-     * @param behindMaxMs how long a mirror may lack something
+     * @param links supplies this broker's current links
+     * @param behindMaxMs the maximum acceptable time lag
      */
     public MirrorFindings(Supplier<Map<String, OpenLink>> links, long behindMaxMs) {
         this.links = links;
@@ -25,13 +25,13 @@ public final class MirrorFindings {
     }
 
     /**
-     * One thing that is wrong. Immutable.
+     * One problem. Immutable.
      *
-     * @param kind stays the same while it stands, as the link does
+     * @param kind identifies the problem, together with the link, for as long as it lasts
      */
     public record Finding(String kind, String link, String sentence) {}
 
-    /** Those that stand now, one of a kind for each link. */
+    /** Returns the current problems, at most one per kind and link. */
     public List<Finding> standing() {
         List<Finding> found = new ArrayList<>();
         links.get().forEach((link, open) -> {

@@ -30,10 +30,10 @@ import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 
 /**
- * Mirrors of topics of other clusters, as far as this node has to do with them: what has to be done from time to time, and what people want to
- * be done. Futures complete on the caller's context.
+ * This broker's part in mirroring topics from other clusters: periodic tasks and admin operations. Futures complete on
+ * the caller's context.
  *
- * <p>The regular work is confined to one context; the rest is thread-safe because it has no state.
+ * <p>The periodic tasks are confined to one context; the rest is stateless and thread-safe.
  */
 public final class MirrorService {
 
@@ -57,9 +57,9 @@ public final class MirrorService {
     private final Supplier<Future<?>> positionsTopic;
     private final Rounds ownRounds = new Rounds();
     /**
-     * What the service works with. Immutable.
+     * The service's dependencies. Immutable.
      *
-     * @param positionsTopic makes the topic that positions of groups are kept in, where there is none
+     * @param positionsTopic creates the offsets topic if it does not exist
      */
     public record Ports(
             Vertx vertx,
@@ -97,16 +97,16 @@ public final class MirrorService {
         this.transactions = new OpenTransactions(nodeId, ports.directory(), ports.markers());
     }
 
-    // ---- regular work
+    // ---- periodic tasks
 
-    /** Begins the regular work; the returned call ends it. */
+    /** Starts the periodic tasks and returns an action that stops them. */
     public Runnable start() {
         long timer = vertx.setPeriodic(INTERVAL_MS, ignored -> look());
         open.onNews(this::look);
         return () -> vertx.cancelTimer(timer);
     }
 
-    /** Looks at every source now, or once more when that is under way. One that does not answer holds up no other. */
+    /** Polls every source now, or again after a poll in progress. An unresponsive source does not delay the others. */
     private void look() {
         context.runOnContext(ignored -> {
             ClusterImage image = cluster.image();
@@ -120,7 +120,7 @@ public final class MirrorService {
         });
     }
 
-    /** What is to be done whatever sources say. */
+    /** Runs the local tasks, which do not depend on any source. */
     private Future<Void> lookHere(ClusterImage image) {
         Future<Void> aborted = transactions.abort(context, image);
         boolean makesTopic = image.controllerId() == nodeId
@@ -128,7 +128,7 @@ public final class MirrorService {
         return makesTopic ? Future.join(aborted, positionsTopic.get()).mapEmpty() : aborted;
     }
 
-    /** Mirrors the committed offsets of this node's groups now, for a cut-over that a node of an older version runs. */
+    /** Mirrors the committed offsets of this broker's groups now, for a cut-over that a broker of an older version runs. */
     public Future<Void> bringPositions(String link) {
         Promise<Void> done = ((ContextInternal) vertx.getOrCreateContext()).promise();
         context.runOnContext(ignored -> rounds.runNow(link, true)
@@ -140,14 +140,14 @@ public final class MirrorService {
         return done.future();
     }
 
-    // ---- what people ask
+    // ---- admin operations
 
-    /** What links would bring. */
+    /** Returns the link planner. */
     public LinkPlans plans() {
         return plans;
     }
 
-    /** What is missing here. */
+    /** Returns the comparisons that find unmirrored records. */
     public SourceComparisons comparisons() {
         return comparisons;
     }
@@ -160,20 +160,20 @@ public final class MirrorService {
         return reversal;
     }
 
-    /** What this node does for the links, by name. */
+    /** Returns the links that are open on this broker, by name. */
     public Map<String, OpenLink> links() {
         return open.links();
     }
 
-    /** Why topics of a link do not come, as far as this node knows. */
+    /** Returns the errors, as known to this broker, that keep a link's topics from being mirrored. */
     public Map<String, String> troubles(String link) {
         return topics.troubles(link);
     }
 
     /**
-     * Makes a link, or changes one; its topics come soon.
+     * Creates or changes a link. Its topics are mirrored asynchronously.
      *
-     * @param existing whether topics that are here already become mirrors, if they are the same ones by their ids
+     * @param existing whether existing topics with the same topic IDs become mirror topics
      */
     public Future<Outcome<MirrorLink>> link(MirrorLink wanted, boolean existing) {
         return metadata.submit(state -> decisions.link(state, wanted, random))
@@ -202,7 +202,7 @@ public final class MirrorService {
                 : new Outcome.Refused<>(((Outcome.Refused<Outcome<T>>) outcome).refusal());
     }
 
-    /** Takes over access rules and quotas: rules that are here stay, quotas for the same clients are replaced. */
+    /** Imports ACLs and quotas. Existing ACLs are kept; quotas for the same clients are replaced. */
     public Future<Outcome<Integer>> bring(LinkPlans.Limits limits) {
         Future<Outcome<Integer>> nothing = Future.succeededFuture(Outcome.done(0));
         Future<Outcome<Integer>> ruled = limits.rules().isEmpty()
@@ -221,12 +221,12 @@ public final class MirrorService {
                 .map(MirrorService::inner);
     }
 
-    /** Ends a link by which nothing comes any more. */
+    /** Deletes a link that no longer mirrors any topic. */
     public Future<Outcome<MirrorLink>> unlink(String name) {
         return metadata.submit(state -> decisions.unlink(state, name)).map(MirrorService::inner);
     }
 
-    /** Makes mirrors this cluster's own, with what they have; the names of those that were mirrors. */
+    /** Promotes mirror topics in their current state, and returns the names of those that were mirrors. */
     public Future<Outcome<List<String>>> promote(String link, Predicate<String> names) {
         return metadata.submit(state -> MirrorDecisions.promote(state, link, names));
     }

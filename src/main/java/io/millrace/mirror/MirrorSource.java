@@ -14,20 +14,23 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Another cluster, reached by one link. Thread-safe in every implementation; futures complete on the caller's context and fail with a
- * {@link SourceTrouble} that says for a person what is wrong.
+ * The source cluster of one link. Implementations must be thread-safe. Futures complete on the caller's context and
+ * fail with a {@link SourceTrouble} that has a human-readable message.
  */
 public interface MirrorSource {
-    /** Its topics that a filter takes, without those that a cluster keeps for itself. */
+    /** Returns the topics that match a filter, excluding internal topics. */
     Future<List<FoundTopic>> topics(Predicate<String> names);
 
-    /** Those of these topics that the source confirms not to have. A topic that the link may not describe is not among them. */
+    /**
+     * Returns the given topics that the source confirms do not exist. A topic that the link is not authorized to
+     * describe is not included.
+     */
     Future<Set<String>> absent(List<String> topics);
 
-    /** Bytes of one replica of each of these topics, where the source tells. */
+    /** Returns the size in bytes of one replica of each topic, if the source reports it. */
     Future<Map<String, Long>> sizes(List<String> topics);
 
-    /** The groups that it has. */
+    /** Lists the source's groups. */
     Future<List<FoundGroup>> groups();
 
     /** Committed offsets by partition; for a share group, the first record that is not acknowledged. */
@@ -39,19 +42,19 @@ public interface MirrorSource {
     /** The configs that are set on groups, including groups that have configs and do not exist yet. */
     Future<PerGroup<Map<String, String>>> groupConfigs(Predicate<String> names);
 
-    /** Names of its users who have passwords; empty where it does not tell. */
+    /** Returns the names of the users with passwords; empty if the source does not report them. */
     Future<List<String>> users();
 
-    /** Its access rules, without those of kinds that are not known here. */
+    /** Returns the source's ACLs, excluding types that this broker does not support. */
     Future<List<AccessRule>> rules();
 
     /** Whether {@link #rules} failed because the source has no authorizer, and so no ACLs. */
     boolean hasNoAuthorizer(Throwable failure);
 
-    /** Its quotas of clients. */
+    /** Returns the source's client quotas. */
     Future<List<QuotaChange>> quotas();
 
-    /** Where the logs of partitions end for consumers. */
+    /** Returns the end offsets visible to consumers. */
     Future<Map<TopicPartition, Long>> ends(List<TopicPartition> partitions);
 
     /** The last stable offsets of partitions. */
@@ -69,28 +72,28 @@ public interface MirrorSource {
     /** Checksums of the records in a range of each partition. Partitions that could not be read in time are missing. */
     Future<Map<TopicPartition, List<RecordChecksum>>> checksums(Map<TopicPartition, OffsetRange> ranges);
 
-    /** Pauses or throttles the fetches of this node; {@link MirrorOptions#UNTHROTTLED} for no throttle. */
+    /** Pauses or throttles the fetches of this broker; {@link MirrorOptions#UNTHROTTLED} for no throttle. */
     void limit(boolean paused, long maxBytesPerSecond);
 
-    /** Up to where these logs of this cluster and those there have the same records. */
+    /** Returns the offsets up to which the local and source logs have the same records. */
     Future<Map<TopicPartition, Long>> sharedEnds(Map<TopicPartition, LogTip> here);
 
-    /** Fetches for a partition from now on. */
+    /** Starts fetching for a partition. */
     void follow(MirroredPartition partition);
 
-    /** Fetches no more for it; what is under way is dropped. */
+    /** Stops fetching for a partition and discards fetches in flight. */
     void leave(MirroredPartition partition);
 
-    /** Whether nobody wants anything of it any more, so that what fails now is no trouble. */
+    /** Returns whether the source is closed, in which case failures are expected. */
     boolean isClosed();
 
-    /** Ends all connections. */
+    /** Closes all connections. */
     void close();
 
     /**
-     * A topic there. Immutable.
+     * A topic at the source. Immutable.
      *
-     * @param settings in force, by Kafka's names; empty when they may not be seen
+     * @param settings the effective configs, by Kafka's names; empty if the link may not describe them
      * @param explicit the keys that are set on the topic itself
      */
     record FoundTopic(
@@ -102,9 +105,9 @@ public interface MirrorSource {
             Set<String> explicit) {}
 
     /**
-     * A group there. Immutable.
+     * A group at the source. Immutable.
      *
-     * @param kind Kafka's word: consumer, classic, share or streams
+     * @param kind the Kafka group type: consumer, classic, share or streams
      * @param active whether it has members; empty before Kafka 2.6, which does not list that
      */
     record FoundGroup(String id, String kind, Optional<Boolean> active) {
@@ -114,12 +117,12 @@ public interface MirrorSource {
     }
 
     /**
-     * The results of one request for many groups, of which each can fail alone. Immutable.
+     * The results of one request for multiple groups, which fail independently. Immutable.
      *
      * @param failed the error message by group
      */
     record PerGroup<T>(Map<String, T> found, Map<String, String> failed) {}
 
-    /** Where a group stands in a partition there. Immutable. */
+    /** A group's committed offset at the source. Immutable. */
     record FoundPosition(long offset, int leaderEpoch, String metadata) {}
 }

@@ -4,13 +4,14 @@ import io.millrace.cluster.MirrorLink;
 import io.millrace.cluster.controller.SeenTerm;
 import java.util.function.Consumer;
 
-/** Opens ways to other clusters. */
+/** Creates clients for source clusters. */
 public interface MirrorSources {
     /**
-     * Opens one; it connects when something is asked or to be followed.
+     * Opens a source. It connects on the first request or fetch.
      *
-     * @param terms told of each later term in which a partition is led there: the one here has to be raised before its records come
-     * @throws SourceTrouble when the settings of the link cannot be used
+     * @param terms notified of each newer leader epoch at the source; the local epoch must be bumped before that
+     *     epoch's records are appended
+     * @throws SourceTrouble if the link's config is invalid
      */
     MirrorSource open(MirrorLink link, Consumer<SeenTerm> terms);
 }

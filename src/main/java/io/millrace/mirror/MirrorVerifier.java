@@ -19,9 +19,10 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Compares this cluster with the source of a link. Each node compares the partitions that it leads and the groups that it coordinates; the
- * node that got the request compares the metadata, and checks that the nodes together covered everything. Whatever could not be compared is
- * reported as unknown. Thread-safe because the work of a node runs on one context; futures complete on the caller's context.
+ * Compares this cluster with the source of a link. Each broker compares the partitions that it leads and the groups
+ * that it coordinates. The broker that received the request compares the metadata and checks that everything was
+ * covered. Anything that could not be compared is reported as unknown. Thread-safe because a broker's work runs on one
+ * context; futures complete on the caller's context.
  */
 public final class MirrorVerifier {
 
@@ -53,7 +54,7 @@ public final class MirrorVerifier {
     /**
      * Verifies a link.
      *
-     * @param allNodes runs {@link #verifyOnThisNode} on every node, and adds up the reports
+     * @param allNodes runs {@link #verifyOnThisNode} on every broker, and adds up the reports
      */
     public Future<Report> verify(String link, VerifyScope scope, Supplier<Future<Report>> allNodes) {
         return open.source(link)
@@ -90,7 +91,7 @@ public final class MirrorVerifier {
         return checked;
     }
 
-    /** Compares the partitions that this node leads and the groups that it coordinates. */
+    /** Compares the partitions that this broker leads and the groups that it coordinates. */
     public Future<Report> verifyOnThisNode(String link, VerifyScope scope) {
         Promise<Report> report = ((ContextInternal) vertx.getOrCreateContext()).promise();
         context.runOnContext(ignored -> open.source(link)

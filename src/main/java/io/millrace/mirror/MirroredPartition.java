@@ -14,14 +14,14 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * A partition that this node leads and copies from another cluster, as whoever fetches for it sees it, and how far it is for people.
- * Thread-safe because it has only what is published in volatile fields, by one who fetches for it.
+ * A partition that this broker leads and mirrors from another cluster: the fetcher's handle to it, and its lag for
+ * monitoring. Thread-safe because its state is in volatile fields that only the fetcher writes.
  */
 public final class MirroredPartition {
-    /** Nobody has heard yet where the source's log ends. */
+    /** The source's end offset is not known yet. */
     public static final long UNKNOWN = -1;
 
-    /** Of the source's log; whoever stands in its first part is about to lose records. */
+    /** A mirror within the first 1/N of the source's log is about to lose records to retention. */
     private static final int OVERTAKEN_PART = 10;
 
     /** A healthy source responds twice a second, even without records. */
@@ -42,7 +42,7 @@ public final class MirroredPartition {
 
     private volatile Optional<String> trouble = Optional.empty();
     private volatile long sourceStart;
-    /** As it was first heard of. */
+    /** The source's log start offset when it was first reported. */
     private volatile long firstStart = UNKNOWN;
 
     private volatile long firstEnd;
@@ -72,12 +72,18 @@ public final class MirroredPartition {
         return hosted == other;
     }
 
-    /** Asks where the log ends; answered on another thread, with nothing when this node does not mirror the partition now. */
+    /**
+     * Looks up the local log end. The callback runs on another thread and gets empty if this broker is not mirroring
+     * the partition.
+     */
     public void locate(Consumer<Optional<FetchPoint>> answer) {
         hosted.mirrorPoint(context).onComplete(answer::accept, broken -> answer.accept(Optional.empty()));
     }
 
-    /** Hands on what the source said; answered on another thread, with false when it is not about the log as it is now. */
+    /**
+     * Applies a fetch response from the source. The callback runs on another thread and gets false if the response is
+     * stale.
+     */
     public void apply(LeaderAnswer said, Consumer<Outcome<Boolean>> answer) {
         hosted.mirror(context, said)
                 .onComplete(
@@ -86,9 +92,9 @@ public final class MirroredPartition {
                                 Refusal.Reason.STORAGE_ERROR, topicPartition() + " is offline on this broker")));
     }
 
-    // ---- for people
+    // ---- monitoring
 
-    /** The source's log has these bounds now, for consumers; what was wrong is not any more. */
+    /** Records the source's current start and end offsets, as visible to consumers, and clears any error. */
     public void sourceHas(long start, long end) {
         long nowMs = clock.monotonicMs();
         if (sourceEnd != UNKNOWN && end > sourceEnd) {
@@ -112,19 +118,19 @@ public final class MirroredPartition {
         return writes;
     }
 
-    /** Whether {@link #missing} rests on a recent response of the source. */
+    /** Returns whether {@link #missing} is based on a recent response from the source. */
     public boolean isCurrent() {
         return trouble.isEmpty() && sourceEnd != UNKNOWN && clock.monotonicMs() - respondedMs <= STALE_MS;
     }
 
-    /** Whether this node has had everything once; before, it makes the first copy. */
+    /** Returns whether this broker has caught up at least once, completing the initial sync. */
     public boolean wasComplete() {
         return wasComplete;
     }
 
     /**
-     * Whether the source, which deletes records, may soon do so with some that are missing here; not said of a first copy, which begins with
-     * the oldest.
+     * Returns whether retention at the source may soon delete unmirrored records. False during the initial sync, which
+     * starts at the oldest record.
      */
     public boolean isBeingOvertaken() {
         long next = hosted.log().logEnd().offset();
@@ -134,7 +140,7 @@ public final class MirroredPartition {
                 && next - sourceStart < (sourceEnd - sourceStart) / OVERTAKEN_PART;
     }
 
-    /** Nothing comes at the moment, and this is why. */
+    /** Records why mirroring is stalled. */
     public void stalls(String why) {
         trouble = Optional.of(why);
     }
@@ -147,22 +153,22 @@ public final class MirroredPartition {
         return sourceEnd;
     }
 
-    /** Records that the source has, as far as known, and that are not committed here. */
+    /** Returns the number of known source records that are not committed here. */
     public long missing() {
         return Math.max(0, sourceEnd - hosted.snapshot().highWatermark().offset());
     }
 
-    /** How far back the writes go that this node may lack. */
+    /** Returns the age of the oldest write that this broker may be missing. */
     public long behindMs() {
         return missing() == 0 && isCurrent() ? 0 : clock.monotonicMs() - lag.completeAsOfMs();
     }
 
-    /** Bytes of the log here. */
+    /** Returns the size of the local log in bytes. */
     public long bytes() {
         return hosted.log().sizeBytes();
     }
 
-    /** End of what consumers may read here. */
+    /** Returns the local end offset visible to consumers. */
     public long end() {
         return hosted.snapshot().highWatermark().offset();
     }

@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Mirrors the committed offsets of the groups that this node coordinates. An offset is never set beyond the mirrored records, and never
+ * Mirrors the committed offsets of the groups that this broker coordinates. An offset is never set beyond the mirrored records, and never
  * lowered once a consumer has committed it here. Confined to one context.
  */
 final class OffsetSync {
@@ -54,7 +54,7 @@ final class OffsetSync {
         synced.keySet().retainAll(links);
     }
 
-    /** Makes the next sync look at every group, including those whose offsets did not change at the source. */
+    /** Makes the next sync check every group, including those whose offsets did not change at the source. */
     void invalidate(String link) {
         synced.computeIfAbsent(link, first -> new HashMap<>())
                 .replaceAll((group, last) -> new Synced(Map.of(), last.written(), last.atMs()));
@@ -123,7 +123,7 @@ final class OffsetSync {
         return "Committed offsets of group " + group + " are not mirrored. " + error;
     }
 
-    /** Without the partitions whose end offset is not known. */
+    /** Caps the offsets at the end offsets, omitting partitions whose end offset is unknown. */
     static Map<TopicPartition, FoundPosition> limited(
             Map<TopicPartition, FoundPosition> offsets, Map<TopicPartition, Long> ends) {
         Map<TopicPartition, FoundPosition> limited = new HashMap<>();
@@ -140,7 +140,10 @@ final class OffsetSync {
         return limited;
     }
 
-    /** An offset is lowered only while it is still the one that the link wrote: then the group was reset at the source. */
+    /**
+     * An offset is lowered only if it is still the one that the link wrote, which means that the group was reset at the
+     * source.
+     */
     private static Map<TopicPartition, FoundPosition> applicable(
             Map<TopicPartition, FoundPosition> wanted,
             Map<TopicPartition, Long> local,
@@ -156,7 +159,10 @@ final class OffsetSync {
         return applicable;
     }
 
-    /** Without topics that were promoted in the meantime, and without unchanged share partitions, where a write releases all record locks. */
+    /**
+     * Excludes topics that were promoted in the meantime, and unchanged share partitions, where a write releases all
+     * record locks.
+     */
     private Map<TopicPartition, FoundPosition> toWrite(
             MirrorLink link,
             FoundGroup group,

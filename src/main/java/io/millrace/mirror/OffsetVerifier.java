@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Compares the committed offsets of the groups that this node coordinates with the source. Confined to one context. */
+/** Compares the committed offsets of the groups that this broker coordinates with the source. Confined to one context. */
 final class OffsetVerifier {
     private final LocalGroups groups;
     private final OffsetSync sync;
@@ -44,7 +44,7 @@ final class OffsetVerifier {
             Map<TopicPartition, Long> ends) {}
 
     /**
-     * Consumers may commit at the source all the time. So its offsets are read before a sync, and are expected here after it.
+     * Consumers may keep committing at the source, so its offsets are read before a sync and expected here after it.
      *
      * @param syncNow runs one sync of the link
      */

@@ -22,10 +22,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The links to other clusters as this node has them open, and the partitions that it copies by them: those of mirrored topics that it leads.
- * Follows the image behind the hosting of partitions.
+ * The links that are open on this broker, and the mirror partitions that it leads. Applies each metadata image after
+ * partition hosting has.
  *
- * <p>Changed on one context only; thread-safe for readers because the maps are concurrent.
+ * <p>Modified on one context only; thread-safe for readers because the maps are concurrent.
  */
 public final class OpenLinks implements ImageListener {
     private static final Logger log = LoggerFactory.getLogger(OpenLinks.class);
@@ -44,9 +44,9 @@ public final class OpenLinks implements ImageListener {
     private volatile @Nullable ClusterImage announced;
 
     /**
-     * One link, and what comes by it to this node. Thread-safe because the map is concurrent.
+     * One link and the partitions that this broker mirrors over it. Thread-safe because the map is concurrent.
      *
-     * @param source empty when the settings of the link cannot be used
+     * @param source empty if the link's config is invalid
      */
     public record OpenLink(
             MirrorLink link,
@@ -62,7 +62,7 @@ public final class OpenLinks implements ImageListener {
         }
     }
 
-    /** A partition of a topic by its id. */
+    /** A partition, identified by topic ID. */
     record Place(TopicId topic, int partition) {}
 
     public OpenLinks(
@@ -85,7 +85,7 @@ public final class OpenLinks implements ImageListener {
         return Map.copyOf(links);
     }
 
-    /** @throws SourceTrouble if this node has not opened the link yet */
+    /** @throws SourceTrouble if this broker has not opened the link yet */
     OpenLink require(String link) {
         OpenLink open = links.get(link);
         if (open == null) {
@@ -102,19 +102,19 @@ public final class OpenLinks implements ImageListener {
                         .orElseThrow(() -> new SourceTrouble(open.trouble().orElseThrow())));
     }
 
-    /** Has somebody told whenever this node has followed an image that is about links or their topics. */
+    /** Registers a listener that runs after this broker applies an image that affects links or their topics. */
     void onNews(Runnable told) {
         onNews = told;
     }
 
-    /** A source that is asked and not followed, for a link that is not made yet. */
+    /** Opens a source for queries only, for a link that does not exist yet. */
     public MirrorSource tentative(MirrorLink link) {
         return sources.open(link, term -> {});
     }
 
     @Override
     @SuppressWarnings(
-            "ReferenceEquality") // Images share what did not change; comparing all of it would cost more than it saves.
+            "ReferenceEquality") // Images share unchanged parts; a deep comparison would cost more than it saves.
     public Future<Void> onImage(ClusterImage previous, ClusterImage current) {
         announced = current;
         boolean same = previous.mirrors() == current.mirrors() && previous.topicsById() == current.topicsById();
@@ -122,7 +122,7 @@ public final class OpenLinks implements ImageListener {
         if (same || none) {
             return Future.succeededFuture();
         }
-        // Nobody who changes the metadata has to wait until records come from elsewhere.
+        // Metadata changes do not wait for mirroring to start.
         context.runOnContext(ignored -> {
             if (!stopped) {
                 follow(newest(current));
@@ -132,7 +132,7 @@ public final class OpenLinks implements ImageListener {
         return Future.succeededFuture();
     }
 
-    /** Looks at an image once more: a partition whose log could not be opened at first may be there by now. */
+    /** Applies an image again, because a partition whose log failed to open may be available by now. */
     void lookAgain(ClusterImage image) {
         context.runOnContext(ignored -> {
             if (!stopped) {
@@ -146,7 +146,7 @@ public final class OpenLinks implements ImageListener {
         return last != null && last.version() > image.version() ? last : image;
     }
 
-    /** Ends all connections. */
+    /** Closes all connections. */
     public Future<Void> stop() {
         return Future.future(promise -> context.runOnContext(ignored -> {
             stopped = true;
@@ -193,7 +193,7 @@ public final class OpenLinks implements ImageListener {
         });
     }
 
-    /** Each node gets the part of the throttle that matches its part of the mirrored partitions. */
+    /** Each broker's share of the throttle is proportional to the mirror partitions that it leads. */
     private static long throttleShare(ClusterImage image, MirrorLink link, int ledHere) {
         long throttle = link.options().maxBytesPerSecond();
         if (throttle == MirrorOptions.UNTHROTTLED) {

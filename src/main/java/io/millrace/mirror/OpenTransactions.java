@@ -17,29 +17,27 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Ends transactions that were open at the source when a mirror became this cluster's own: nobody else can, since their coordinator is there,
- * and they would keep readers of committed records waiting for ever. Stateless but for what it is given.
+ * Aborts transactions that were open at the source when a mirror topic was promoted. Their coordinator is at the
+ * source, so nothing else can end them, and they would block read_committed consumers forever. Has no state of its own.
  */
 final class OpenTransactions {
     private static final Logger log = LoggerFactory.getLogger(OpenTransactions.class);
 
-    /** Its markers have the epoch of the transaction. */
+    /** In this version, markers carry the transaction's own producer epoch. */
     private static final short FIRST_TRANSACTION_VERSION = 0;
 
     private final int nodeId;
     private final PartitionDirectory directory;
     private final TransactionMarkers markers;
 
-    /**
-     * @param markers writes to what this node leads
-     */
+    /** @param markers writes to the partitions that this broker leads */
     OpenTransactions(int nodeId, PartitionDirectory directory, TransactionMarkers markers) {
         this.nodeId = nodeId;
         this.directory = directory;
         this.markers = markers;
     }
 
-    /** Aborts those that are left in partitions that this node leads; to be called again until there are none. */
+    /** Aborts the remaining ones in the partitions that this broker leads. Call it repeatedly until none are left. */
     Future<Void> abort(Context caller, ClusterImage image) {
         List<Future<Void>> all = new ArrayList<>();
         image.mirrors().topics().forEach((id, mirror) -> {
@@ -90,7 +88,7 @@ final class OpenTransactions {
                 .orElseGet(() -> !isOwn(producer.producerId(), link));
     }
 
-    /** Its coordinator is in this cluster, and ends it. */
+    /** Such a transaction is ended by its coordinator in this cluster. */
     private static boolean isOwn(long producerId, MirrorLink link) {
         return producerId >= link.firstProducerId()
                 && producerId < link.firstProducerId() + MirrorLink.OWN_PRODUCER_IDS;

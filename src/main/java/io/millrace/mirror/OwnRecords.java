@@ -10,11 +10,17 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Counts what this cluster alone has of topics that are to follow another one: all that is cut then. Stateless. */
+/**
+ * Counts the records that only this cluster has in topics that are about to become mirrors. These records will be
+ * truncated. Stateless.
+ */
 final class OwnRecords {
     private OwnRecords() {}
 
-    /** Records by topic, 0 where the source has everything; without topics that are not here, or follow a source already. */
+    /**
+     * Returns the count by topic, 0 if the source has everything. Omits topics that do not exist here or are already
+     * mirrors.
+     */
     static Future<Map<String, Long>> count(
             ClusterImage image, List<String> topics, LogViews logs, MirrorSource source) {
         return find(image, topics, logs, source).map(ranges -> {

@@ -23,7 +23,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Compares the end offsets and the last records of the mirrored partitions that this node leads with the source. Confined to one context. */
+/** Compares the end offsets and the last records of the mirrored partitions that this broker leads with the source. Confined to one context. */
 final class RecordVerifier {
     /** Records that the source had when the verification began get this long to arrive. */
     private static final long CATCH_UP_MS = 3_000;
@@ -161,7 +161,7 @@ final class RecordVerifier {
                                 .formatted(hosted.topicPartition(), first.offset())));
     }
 
-    /** Applications can set any timestamp, and this node may not have watched for long, so both must show that writes have stopped. */
+    /** Applications can set any timestamp, and this broker may not have watched for long, so both must show that writes have stopped. */
     private Optional<Difference> activeProducer(
             OpenLink open, HostedPartition hosted, Map<TopicPartition, List<RecordChecksum>> tails, VerifyScope scope) {
         QuietPeriod stamped = QuietPeriod.of(tails.getOrDefault(hosted.topicPartition(), List.of()), clock.nowMs());

@@ -21,8 +21,8 @@ import java.util.Objects;
 import java.util.function.BiFunction;
 
 /**
- * What each node does before topics of this cluster become mirrors of the cluster that took over from it. Both steps can be repeated.
- * Thread-safe because it has no state.
+ * The steps that each broker runs before this cluster's topics become mirrors of the cluster that took over. Both steps
+ * are idempotent. Stateless and thread-safe.
  */
 public final class ReversePreparation {
     private final OpenLinks open;

@@ -4,8 +4,8 @@ import io.vertx.core.Future;
 import java.util.function.Supplier;
 
 /**
- * Work that is done again and again, never twice at once. Whoever asks while it is under way gets a round that begins later; no more than one
- * waits. Confined to one context.
+ * Runs a recurring task, never concurrently. A request during a run is served by a later run; at most one run is
+ * queued. Confined to one context.
  */
 final class Rounds {
     private Future<Void> round = Future.succeededFuture();

@@ -49,7 +49,7 @@ final class SettingsSync {
                 : Future.succeededFuture();
     }
 
-    /** Groups whose configs may not be read are left as they are: the plan and the verification name them. */
+    /** Groups whose configs the link may not read are left unchanged; the plan and the verification report them. */
     Future<?> syncGroupConfigs(MirrorLink link, MirrorSource source) {
         long nowMs = clock.monotonicMs();
         Seen last = seen.getOrDefault(link.name(), new Seen(Map.of(), nowMs));

@@ -18,9 +18,12 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Compares topics that follow their source with it, before they become this cluster's own. Thread-safe because it has no state. */
+/** Compares mirror topics with their source before promotion. Stateless and thread-safe. */
 public final class SourceComparisons {
-    /** Between two comparisons. Slower producers are detected by their {@link io.millrace.mirror.compare.QuietPeriod}. */
+    /**
+     * The pause between two comparisons. Slower producers are detected by their {@link
+     * io.millrace.mirror.compare.QuietPeriod}.
+     */
     private static final long QUIET_MS = 1_000;
 
     private final Vertx vertx;
@@ -36,17 +39,17 @@ public final class SourceComparisons {
     }
 
     /**
-     * Where logs end at a source, and how many records of them are not here. Immutable.
+     * The source's end offsets, and how many of its records are not mirrored. Immutable.
      *
-     * @param missing without partitions that have everything
-     * @param topics the mirrored topics that were compared, including those that the source has deleted
+     * @param missing omits partitions that are caught up
+     * @param topics the mirror topics that were compared, including those that the source has deleted
      */
     public record Comparison(
             Map<TopicPartition, Long> sourceEnds,
             Map<TopicPartition, Long> missing,
             List<String> remade,
             Set<String> topics) {
-        /** How many offsets the source wrote after an earlier comparison, without partitions that are as they were. */
+        /** Returns how many offsets the source wrote after an earlier comparison, omitting unchanged partitions. */
         public Map<TopicPartition, Long> writtenSince(Comparison earlier) {
             Map<TopicPartition, Long> more = new HashMap<>();
             sourceEnds.forEach((partition, end) -> {
@@ -74,7 +77,7 @@ public final class SourceComparisons {
         return open.source(link).compose(source -> source.topics(name -> false)).mapEmpty();
     }
 
-    /** Compares topics that follow their source with it. */
+    /** Compares mirror topics with their source. */
     public Future<Comparison> compare(String link, NameFilter names) {
         List<TopicRegistration> following = MirrorDecisions.following(cluster.image(), link).stream()
                 .filter(topic -> names.takes(topic.name()))
@@ -95,7 +98,7 @@ public final class SourceComparisons {
                             remade.add(topic.name());
                         }
                     }
-                    // First there, then here: what is written in between does not count as missing.
+                    // Read the source first, so that records written in between do not count as missing.
                     return source.ends(partitions)
                             .compose(there -> logs.ends(partitions)
                                     .map(here -> new Comparison(
@@ -117,12 +120,12 @@ public final class SourceComparisons {
         return missing;
     }
 
-    /** Compares them again, late enough to see whether somebody still writes to the source. */
+    /** Compares again after a pause, to detect producers that still write to the source. */
     public Future<Comparison> compareLater(String link, NameFilter names) {
         return vertx.timer(QUIET_MS).compose(passed -> compare(link, names));
     }
 
-    /** How many groups of the source stand here where they stand there. */
+    /** Returns how many of the source's groups the link mirrors. */
     public Future<Integer> groups(String link) {
         return open.source(link).compose(MirrorSource::groups).map(found -> (int) found.stream()
                 .filter(group -> cluster.image().mirrors().links().values().stream()
@@ -130,7 +133,7 @@ public final class SourceComparisons {
                 .count());
     }
 
-    /** Records that were written at the source since a comparison: nobody copies them any more, once the topics are this cluster's own. */
+    /** Returns the records written at the source since a comparison. After promotion they are no longer mirrored. */
     public Future<Map<TopicPartition, Long>> writtenSince(String link, Comparison comparison) {
         return open.source(link)
                 .compose(source ->

@@ -1,6 +1,6 @@
 package io.millrace.mirror;
 
-/** Another cluster does not do what is asked of it; the message says for a person why, and what to do. */
+/** A request to a source cluster failed. The message tells the user why and what to do. */
 public final class SourceTrouble extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -17,7 +17,7 @@ public final class SourceTrouble extends RuntimeException {
         return failure instanceof SourceTrouble trouble ? trouble.sentence() : failure.toString();
     }
 
-    /** The sentence. */
+    /** Returns the error message. */
     public String sentence() {
         return String.valueOf(getMessage());
     }

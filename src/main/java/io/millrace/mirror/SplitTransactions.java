@@ -36,9 +36,10 @@ final class SplitTransactions {
     }
 
     /**
-     * What became of them. Immutable.
+     * The outcomes of those transactions. Immutable.
      *
-     * @param committed by partition, how many offsets before the cut-over may have records that only the source committed
+     * @param committed by partition, how many offsets before the cut-over may have records that only the source
+     *     committed
      * @param open the partitions in which that can still happen
      */
     record Outcomes(Map<TopicPartition, Long> committed, Set<TopicPartition> open) {}

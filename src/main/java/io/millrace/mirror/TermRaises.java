@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has terms of mirrored partitions raised to those at their source, many in one commit. Thread-safe because all state is confined to one
- * context. Bounded by the partitions that are mirrored here.
+ * Bumps the leader epochs of mirror partitions to match the source, batching many into one commit. Thread-safe because
+ * all state is confined to one context. Bounded by the partitions mirrored on this broker.
  */
 final class TermRaises {
     private static final Logger log = LoggerFactory.getLogger(TermRaises.class);
@@ -31,7 +31,7 @@ final class TermRaises {
         this.context = context;
     }
 
-    /** Has one raised; whoever wants it looks again, and asks again if it is not. */
+    /** Requests a bump. The caller checks later and retries if it has not happened. */
     void raise(SeenTerm term) {
         context.runOnContext(ignored -> {
             waiting.put(new TopicPartitionId(term.topicId(), term.partition()), term);

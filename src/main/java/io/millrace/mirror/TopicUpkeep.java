@@ -19,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes mirrors of topics that a link is to bring, also of those that are made later at the source, and has them follow what is changed
- * there. Done by the node that decides for the cluster.
+ * Creates mirror topics for a link, including for topics created at the source later, and applies the source's changes
+ * to them. Runs on the controller.
  *
  * <p>Owned by the context that starts it.
  */
@@ -31,10 +31,10 @@ final class TopicUpkeep {
     private final MirrorDecisions decisions;
     private final int maxPartitions;
 
-    /** Settings as they were at the last look, by link and topic, to know what was changed there. */
+    /** The source's configs at the last poll, by link and topic, to detect changes. */
     private final Map<String, Map<String, Map<String, String>>> seen = new HashMap<>();
 
-    /** Why topics do not come, by link and topic. */
+    /** The errors that keep topics from being mirrored, by link and topic. */
     private final Map<String, Map<String, String>> troubles = new ConcurrentHashMap<>();
 
     TopicUpkeep(MetadataCommands metadata, MirrorDecisions decisions, int maxPartitions) {
@@ -43,7 +43,7 @@ final class TopicUpkeep {
         this.maxPartitions = maxPartitions;
     }
 
-    /** Why topics of a link do not come, as far as this node has looked; any thread. */
+    /** Returns the errors that this broker found for a link's topics. Callable from any thread. */
     Map<String, String> troubles(String link) {
         return troubles.getOrDefault(link, Map.of());
     }
@@ -53,13 +53,13 @@ final class TopicUpkeep {
         troubles.keySet().retainAll(links);
     }
 
-    /** Another node is the controller now, so what this one knows of a link gets stale. */
+    /** Drops a link's state, which becomes stale once another broker is the controller. */
     void forget(String link) {
         seen.remove(link);
         troubles.remove(link);
     }
 
-    /** Looks at the source once. */
+    /** Polls the source once. */
     Future<Void> look(MirrorLink link, MirrorSource source) {
         return source.topics(link.topics()::takes)
                 .compose(found -> mirror(link.name(), found))
@@ -77,7 +77,7 @@ final class TopicUpkeep {
         List<SourceTopic> topics = new ArrayList<>();
         Map<String, Map<String, String>> now = new HashMap<>();
         for (FoundTopic topic : found) {
-            // Configs that cannot be read this time must not hide a change, or pass for one, next time.
+            // A failure to read configs must not hide a change, or look like one, at the next poll.
             Map<String, String> known = topic.settings().isEmpty() ? before.get(topic.name()) : topic.settings();
             if (known != null) {
                 now.put(topic.name(), known);
@@ -102,7 +102,7 @@ final class TopicUpkeep {
         });
     }
 
-    /** Such a copy may delete what the source keeps. */
+    /** Such a mirror may delete records that the source retains. */
     static String unseenSettings(String topic) {
         return "The configs of " + topic
                 + " cannot be read at the source, so they are not mirrored. The link's user needs"
@@ -127,7 +127,7 @@ final class TopicUpkeep {
         return names;
     }
 
-    /** Too many new partitions in one commit would stop everything else for too long. */
+    /** Too many new partitions in one commit would block other work for too long. */
     private List<List<SourceTopic>> inParts(List<SourceTopic> topics) {
         List<List<SourceTopic>> parts = new ArrayList<>();
         List<SourceTopic> part = new ArrayList<>();

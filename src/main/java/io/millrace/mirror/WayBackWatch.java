@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Tells the records that {@code mirror back} wrote to the source of one link from those of other producers. Confined to one context. */
+/**
+ * Distinguishes the records that {@code mirror back} wrote to a link's source from those of other producers. Confined
+ * to one context.
+ */
 final class WayBackWatch {
     /** What was found after the last record of {@code mirror back}, so that an unchanged range is not read again. */
     private final Map<TopicPartition, Searched> searched = new HashMap<>();

@@ -1,16 +1,16 @@
 /**
- * Topics of other clusters, copied here: who follows which partition, which topics there are to be, where their groups stand, and how they
- * become this cluster's own.
+ * Mirrors topics from other clusters: assigns partitions to fetchers, creates mirror topics, syncs committed offsets,
+ * and promotes topics.
  *
  * <pre>
- *   image ─► Mirroring ─ MirroredPartition ─► MirrorSource ══ Kafka's Fetch ══► any broker that speaks Kafka's protocol
+ *   image ─► OpenLinks ─ MirroredPartition ─► MirrorSource ══ Kafka's Fetch ══► any broker that speaks Kafka's protocol
  *                              ▲                   │
  *   owner ◄── LeaderAnswer ────┴───────────────────┘
  * </pre>
  *
- * <p>A mirrored partition is led here like any other, and its own followers copy it as always; its leader gets the records from outside, with
- * the offsets, leader epochs and bytes that they have there. May depend on partition, cluster, service, share, mirror.compare, coordinator.group.command,
- * replica, storage, record, config and common.
+ * <p>A mirror partition has a local leader and followers like any other. Its leader fetches the records from the
+ * source, preserving their offsets, leader epochs and bytes. May depend on partition, cluster, service, share,
+ * mirror.compare, coordinator.group.command, replica, storage, record, config and common.
  */
 @NullMarked
 package io.millrace.mirror;

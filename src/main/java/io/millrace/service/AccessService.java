@@ -27,7 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** The rules about who may do what, and who has which role. Thread-safe because it has no state of its own. */
+/** Manages ACLs and role membership. Stateless and thread-safe. */
 public final class AccessService {
     private final MetadataCommands metadata;
     private final ClusterView cluster;
@@ -39,7 +39,7 @@ public final class AccessService {
         this.control = control;
     }
 
-    /** Whether this node controls access at all. */
+    /** Returns whether authorization is enabled on this broker. */
     public boolean isOn() {
         return control.isOn();
     }
@@ -48,7 +48,7 @@ public final class AccessService {
         return index().all();
     }
 
-    /** The rules as decisions look at them. */
+    /** Returns the ACLs, indexed for authorization. */
     public AccessRules index() {
         return cluster.image().security().rules();
     }
@@ -57,7 +57,7 @@ public final class AccessService {
         return index().roles();
     }
 
-    /** Adds rules, and gives roles where a rule says so; tells how many are new. */
+    /** Adds ACLs, including those that grant a role, and returns how many are new. */
     public Future<Outcome<Integer>> add(List<AccessRule> rules) {
         Map<String, List<String>> given = rules.stream()
                 .flatMap(rule -> RoleMember.of(rule).stream())
@@ -69,14 +69,14 @@ public final class AccessService {
                 .orElseGet(() -> metadata.submit(state -> AccessDecisions.add(state, rules)));
     }
 
-    /** Gives a role to some and takes it from others, who are no members with a complaint; tells who has it then. */
+    /** Adds and removes members of a role, and returns the resulting members. */
     public Future<Outcome<Set<String>>> alterRole(String role, List<String> gets, List<String> loses) {
         return complaint(role, gets)
                 .<Future<Outcome<Set<String>>>>map(refusal -> Future.succeededFuture(new Outcome.Refused<>(refusal)))
                 .orElseGet(() -> metadata.submit(state -> RoleDecisions.alter(state, role, gets, loses)));
     }
 
-    /** Why a role cannot have more members. */
+    /** Returns the reason why the members cannot be added to the role, if any. */
     private Optional<Refusal> complaint(String role, List<String> gets) {
         Set<String> members = new HashSet<>(roles().of(role));
         members.addAll(gets);
@@ -88,7 +88,7 @@ public final class AccessService {
                 : Optional.empty();
     }
 
-    /** Takes a role from everybody and removes the rules for it; tells which they were. */
+    /** Removes all members and ACLs of a role, and returns the removed ACLs. */
     public Future<Outcome<List<AccessRule>>> deleteRole(String role) {
         String principal = Roles.principal(role);
         Predicate<AccessRule> forRole = rule -> rule.principal().equals(principal);
@@ -97,12 +97,12 @@ public final class AccessService {
         return remove(List.of(forRole, givesRole)).map(outcome -> outcome.map(taken -> taken.get(0)));
     }
 
-    /** Removes the rules that a filter takes, and takes roles away in the same manner; says for each filter which they were. */
+    /** Removes the ACLs and role grants that match the filters, and returns the matches of each filter. */
     public Future<Outcome<List<List<AccessRule>>>> remove(List<Predicate<AccessRule>> filters) {
         return metadata.submit(state -> AccessDecisions.remove(state, filters));
     }
 
-    /** What would be decided about somebody, and why; empty where access is not controlled. */
+    /** Explains the authorization decision for a caller; empty if authorization is disabled. */
     public Optional<Verdict> explain(Caller caller, Operation operation, ResourceKind kind, String name) {
         return control.explain(caller, operation, kind, name);
     }

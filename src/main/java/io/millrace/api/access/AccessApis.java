@@ -8,7 +8,7 @@ import io.millrace.api.Need;
 import io.millrace.service.AccessService;
 import org.apache.kafka.common.protocol.ApiKeys;
 
-/** The part of the API table that is about access rules. */
+/** Registers the ACL APIs. */
 public final class AccessApis {
     private AccessApis() {}
 

@@ -16,7 +16,7 @@ import org.apache.kafka.common.message.CreateAclsRequestData.AclCreation;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourceType;
 
-/** Access rules as Kafka's requests have them. Stateless. */
+/** Converts ACLs to and from Kafka's wire format. Stateless. */
 final class AclBindings {
     private static final int MAX_LENGTH = 10_000;
 
@@ -36,7 +36,7 @@ final class AclBindings {
                         rule.allows() ? AclPermissionType.ALLOW : AclPermissionType.DENY));
     }
 
-    /** Why a rule cannot be made, as a sentence; empty when it can. */
+    /** Returns the validation error for an ACL, if any. */
     static Optional<String> complaint(AclCreation wanted) {
         Optional<ResourceKind> kind = ResourceKind.of(wanted.resourceType());
         if (kind.isEmpty()) {
@@ -75,7 +75,7 @@ final class AclBindings {
         return RoleMember.complaint(rule(wanted));
     }
 
-    /** The rule that a request wants, which {@link #complaint} has nothing against. */
+    /** Converts a requested ACL that passed {@link #complaint}. */
     static AccessRule rule(AclCreation wanted) {
         return new AccessRule(
                 new ResourcePattern(

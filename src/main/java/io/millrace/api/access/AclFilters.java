@@ -11,7 +11,7 @@ import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePatternFilter;
 import org.apache.kafka.common.resource.ResourceType;
 
-/** Filters for access rules out of requests. Stateless. */
+/** Builds ACL filters from requests. Stateless. */
 final class AclFilters {
     private AclFilters() {}
 
@@ -41,7 +41,7 @@ final class AclFilters {
                         AclPermissionType.fromCode(filter.permissionType())));
     }
 
-    /** Why a filter finds nothing anywhere, as a sentence; empty when it may find something. */
+    /** Returns the validation error for a filter that can never match, if any. */
     static Optional<String> complaint(AclBindingFilter filter) {
         return filter.isUnknown()
                 ? Optional.of(

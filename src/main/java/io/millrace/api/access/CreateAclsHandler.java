@@ -17,11 +17,11 @@ import org.apache.kafka.common.message.CreateAclsResponseData.AclCreationResult;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * CreateAcls (key 30), versions 1-3: v2 is flexible, v3 knows rules about users. One rule that cannot be made does not keep the others
- * from being made, and one that exists is made again without harm. Without access control refused, as by Kafka.
+ * CreateAcls (key 30), versions 1-3: v2 is flexible, v3 adds the user resource type. ACLs fail independently, and
+ * creating an existing one is harmless. Rejected if authorization is disabled, as in Kafka.
  */
 final class CreateAclsHandler implements ApiHandler<CreateAclsRequestData, CreateAclsResponseData> {
-    /** As in Kafka, whose controller writes no more at once. */
+    /** As in Kafka, whose controller writes at most this many records per operation. */
     private static final int MAX_RULES = 10_000;
 
     private final AccessService access;

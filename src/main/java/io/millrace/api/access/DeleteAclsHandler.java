@@ -21,8 +21,8 @@ import org.apache.kafka.common.requests.ApiError;
 import org.apache.kafka.common.requests.DeleteAclsResponse;
 
 /**
- * DeleteAcls (key 31), versions 1-3: v2 is flexible, v3 knows rules about users. Says for each filter which rules it removed. Without
- * access control refused, as by Kafka.
+ * DeleteAcls (key 31), versions 1-3: v2 is flexible, v3 adds the user resource type. Returns the deleted ACLs of each
+ * filter. Rejected if authorization is disabled, as in Kafka.
  */
 final class DeleteAclsHandler implements ApiHandler<DeleteAclsRequestData, DeleteAclsResponseData> {
     private final AccessService access;

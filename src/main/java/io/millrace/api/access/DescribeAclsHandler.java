@@ -15,8 +15,10 @@ import org.apache.kafka.common.message.DescribeAclsResponseData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.DescribeAclsResponse;
 
-/** DescribeAcls (key 29), versions 1-3: v2 is flexible, v3 knows rules about users. Who has a role is told as
- * {@link RoleMember} says. Without access control refused, as by Kafka. */
+/**
+ * DescribeAcls (key 29), versions 1-3: v2 is flexible, v3 adds the user resource type. Role membership is reported as
+ * described in {@link RoleMember}. Rejected if authorization is disabled, as in Kafka.
+ */
 final class DescribeAclsHandler implements ApiHandler<DescribeAclsRequestData, DescribeAclsResponseData> {
     static final String NO_ACCESS_CONTROL =
             "No authorizer is configured on the broker, so all operations are allowed. To enable ACLs,"

@@ -1,7 +1,4 @@
-/**
- * What each Kafka API needs of who asks: guards that stand before the handlers where access is controlled. They know requests, answers
- * and names of topics, and nothing of how a request is done.
- */
+/** Handlers for the ACL APIs: CreateAcls, DescribeAcls and DeleteAcls. */
 @NullMarked
 package io.millrace.api.access;
 

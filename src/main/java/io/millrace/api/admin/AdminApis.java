@@ -16,7 +16,7 @@ import io.millrace.service.node.LogDirService;
 import io.millrace.service.node.LoggerLevels;
 import org.apache.kafka.common.protocol.ApiKeys;
 
-/** The part of the API table that is about configs, log directories and the cluster. */
+/** Registers the APIs for configs, log directories and the cluster. */
 public final class AdminApis {
     private AdminApis() {}
 

@@ -22,8 +22,8 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ApiError;
 
 /**
- * AlterClientQuotas (key 49), versions 0-1, which differ in encoding only (KIP-546): one change for each entity named; what is wrong with one
- * does not keep the others from being made.
+ * AlterClientQuotas (key 49), versions 0-1, which differ in encoding only (KIP-546). Applies one change per entity;
+ * entities fail independently.
  */
 final class AlterClientQuotasHandler
         implements ApiHandler<AlterClientQuotasRequestData, AlterClientQuotasResponseData> {

@@ -20,8 +20,8 @@ import org.apache.kafka.common.message.AlterConfigsResponseData.AlterConfigsReso
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * AlterConfigs (key 33), versions 0-2, which differ in encoding only: the older way, in which the configs named are all
- * the resource has afterwards. Deviations from Kafka as for IncrementalAlterConfigs.
+ * AlterConfigs (key 33), versions 0-2, which differ in encoding only. This legacy API replaces all configs of a
+ * resource. It differs from Kafka in the same ways as IncrementalAlterConfigs.
  */
 final class AlterConfigsHandler implements ApiHandler<AlterConfigsRequestData, AlterConfigsResponseData> {
     private final ConfigAlterations alterations;

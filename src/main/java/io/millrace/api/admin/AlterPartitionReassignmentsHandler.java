@@ -21,8 +21,8 @@ import org.apache.kafka.common.message.AlterPartitionReassignmentsResponseData.R
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * AlterPartitionReassignments (key 45), versions 0-1 (KIP-455; v1 may forbid another replication factor, KIP-860). A
- * partition is answered when its move has begun; ListPartitionReassignments tells when it is over.
+ * AlterPartitionReassignments (key 45), versions 0-1 (KIP-455; v1 can forbid changing the replication factor, KIP-860).
+ * Responds once the reassignments have started; ListPartitionReassignments shows when they complete.
  */
 final class AlterPartitionReassignmentsHandler
         implements ApiHandler<AlterPartitionReassignmentsRequestData, AlterPartitionReassignmentsResponseData> {

@@ -24,7 +24,7 @@ import org.apache.kafka.common.protocol.Errors;
 
 /**
  * AlterReplicaLogDirs (key 34), versions 1-2, which differ in encoding only (KIP-113): moves replicas to other log
- * directories of this node. What may be moved where is up to the service.
+ * directories of this broker. The service validates the moves.
  */
 final class AlterReplicaLogDirsHandler
         implements ApiHandler<AlterReplicaLogDirsRequestData, AlterReplicaLogDirsResponseData> {
@@ -53,7 +53,9 @@ final class AlterReplicaLogDirsHandler
         });
     }
 
-    /** Where each replica shall go; named for several directories it goes to the last of them, as in Kafka. */
+    /**
+     * Returns each replica's target directory. If a replica is listed under several, the last one wins, as in Kafka.
+     */
     private static Map<TopicPartition, String> wanted(AlterReplicaLogDirsRequestData request) {
         Map<TopicPartition, String> wanted = new LinkedHashMap<>();
         request.dirs()

@@ -23,10 +23,10 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ApiError;
 
 /**
- * AlterUserScramCredentials (key 51), version 0 (KIP-554): one change for each user named; what is wrong with one does not keep the
- * others from being made.
+ * AlterUserScramCredentials (key 51), version 0 (KIP-554). Applies one change per user; users fail independently.
  *
- * <p>Other than Kafka, refuses new passwords that come unencrypted from another machine: what clients send is as good as the password.
+ * <p>Differs from Kafka: new credentials from another machine are rejected on unencrypted connections, because what the
+ * client sends is equivalent to the password.
  */
 final class AlterUserScramCredentialsHandler
         implements ApiHandler<AlterUserScramCredentialsRequestData, AlterUserScramCredentialsResponseData> {

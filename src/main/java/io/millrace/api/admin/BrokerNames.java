@@ -3,7 +3,7 @@ package io.millrace.api.admin;
 import io.millrace.common.Outcome;
 import io.millrace.common.Refusal.Reason;
 
-/** Broker numbers as config requests write them: as text. */
+/** Broker IDs as resource names in config requests. */
 final class BrokerNames {
     private BrokerNames() {}
 

@@ -24,8 +24,8 @@ import java.util.Set;
 import org.apache.kafka.common.config.ConfigResource;
 
 /**
- * What both requests that alter configs do: finds out whose configs are meant, and alters those of topics, groups and nodes in one
- * commit, those of loggers on the spot. Thread-safe because it has no state of its own.
+ * The logic shared by AlterConfigs and IncrementalAlterConfigs. Resolves the resources, alters topic, group and broker
+ * configs in one commit, and alters loggers directly. Stateless and thread-safe.
  */
 final class ConfigAlterations {
     private final ConfigService configs;
@@ -40,7 +40,7 @@ final class ConfigAlterations {
 
     /** One resource of a request. Immutable. */
     record Alteration(byte type, String name, List<ConfigOperation> operations, boolean replace) {
-        /** Whose configs, as the request says it. */
+        /** Returns the resource as the request names it. */
         ResourceName resource() {
             return new ResourceName(type, name);
         }
@@ -50,7 +50,7 @@ final class ConfigAlterations {
         }
     }
 
-    /** Alters what can be altered; the answer has for each alteration, in the same order, why it was refused. */
+    /** Applies the valid alterations, and returns each alteration's error, if any, in the same order. */
     Future<List<Optional<Refusal>>> alter(List<Alteration> alterations, boolean validateOnly) {
         Set<ResourceName> twice = namedTwice(alterations);
         List<Optional<Refusal>> answers = new ArrayList<>();
@@ -93,7 +93,7 @@ final class ConfigAlterations {
         return twice;
     }
 
-    /** What is wrong whoever's configs they are; Kafka finds this before it looks whether the resource exists. */
+    /** Validation that is independent of the resource. Kafka does it before checking that the resource exists. */
     private static Optional<Refusal> malformed(List<ConfigOperation> operations) {
         Set<String> keys = new HashSet<>();
         for (ConfigOperation operation : operations) {
@@ -129,7 +129,7 @@ final class ConfigAlterations {
                 Reason.INVALID_REQUEST, "Configs of resource type " + alteration.type() + " are not supported.");
     }
 
-    /** All operations or none: each is checked before the first is done. */
+    /** All or nothing: every operation is validated before the first is applied. */
     private Optional<Refusal> alterLoggers(Alteration alteration, boolean validateOnly) {
         Outcome<Integer> broker = BrokerNames.parse(alteration.name());
         if (!broker.equals(Outcome.done(nodeId)) || alteration.replace()) {

@@ -8,11 +8,13 @@ import io.millrace.security.access.ResourcePattern;
 import java.util.Optional;
 import org.apache.kafka.common.config.ConfigResource;
 
-/** Whose configs they are: those of a topic or a group belong to it, all others to the cluster. Stateless. */
+/**
+ * Authorizes config requests: topic and group configs against that resource, all others against the cluster. Stateless.
+ */
 final class ConfigOwner {
     private ConfigOwner() {}
 
-    /** Why the caller may not do this with the configs of a resource; empty when it may. */
+    /** Returns the reason for denying an operation on a resource's configs, if any. */
     static Optional<AccessRefused> missing(RequestContext context, Operation operation, byte type, String name) {
         if (type == ConfigResource.Type.TOPIC.id()) {
             return context.missing(operation, ResourceKind.TOPIC, name);

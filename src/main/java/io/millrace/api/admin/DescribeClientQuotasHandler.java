@@ -24,8 +24,8 @@ import org.apache.kafka.common.message.DescribeClientQuotasResponseData.ValueDat
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * DescribeClientQuotas (key 48), versions 0-1, which differ in encoding only (KIP-546). A filter that makes no sense is refused as
- * Kafka does.
+ * DescribeClientQuotas (key 48), versions 0-1, which differ in encoding only (KIP-546). Invalid filters are rejected as
+ * in Kafka.
  */
 final class DescribeClientQuotasHandler
         implements ApiHandler<DescribeClientQuotasRequestData, DescribeClientQuotasResponseData> {

@@ -13,8 +13,8 @@ import org.apache.kafka.common.message.DescribeClusterResponseData.DescribeClust
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * DescribeCluster (key 60), versions 0-2: v1 asks for brokers or controllers (KIP-919), v2 for fenced brokers too
- * (KIP-1073). There are no controllers of their own here, so asking for those is refused as a Kafka broker does.
+ * DescribeCluster (key 60), versions 0-2: v1 selects brokers or controllers (KIP-919), v2 can include fenced brokers
+ * (KIP-1073). There are no dedicated controllers, so a request for them is rejected, as on a Kafka broker.
  */
 final class DescribeClusterHandler implements ApiHandler<DescribeClusterRequestData, DescribeClusterResponseData> {
     private static final byte BROKERS = 1;

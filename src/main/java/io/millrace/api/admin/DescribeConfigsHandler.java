@@ -30,11 +30,11 @@ import org.apache.kafka.common.message.DescribeConfigsResponseData.DescribeConfi
 import org.apache.kafka.common.message.DescribeConfigsResponseData.DescribeConfigsSynonym;
 
 /**
- * DescribeConfigs (key 32), versions 1-4: v1 has synonyms (KIP-226), v3 types and documentation (KIP-569). Topics, groups,
- * this broker, what is set for all brokers (an empty name), and the loggers of this broker.
+ * DescribeConfigs (key 32), versions 1-4: v1 adds synonyms (KIP-226), v3 types and documentation (KIP-569). Supports
+ * topics, groups, client metrics, this broker, the cluster-wide defaults (an empty name), and this broker's loggers.
  *
- * <p>Deviations from Kafka: a resource named again in the same request is refused too, where Kafka describes it once more: else a few bytes of
- * request would each ask for kilobytes of answer. An unknown resource type spoils only its own part of the answer.
+ * <p>Differs from Kafka: a resource that is repeated in a request is rejected instead of described again, because a few
+ * request bytes could otherwise produce kilobytes of response. An unknown resource type fails only its own entry.
  */
 final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsRequestData, DescribeConfigsResponseData> {
     private static final Outcome<List<DescribeConfigsResourceResult>> NAMED_TWICE =

@@ -22,8 +22,8 @@ import org.apache.kafka.common.message.DescribeLogDirsResponseData.DescribeLogDi
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * DescribeLogDirs (key 35), versions 1-5: v3 adds an error for the whole answer, v4 the size of the volume (KIP-827), v5
- * whether a directory takes no new partitions (KIP-1066), which does not exist here. No list of topics means all.
+ * DescribeLogDirs (key 35), versions 1-5: v3 adds a top-level error, v4 the volume size (KIP-827), v5 whether a
+ * directory is cordoned (KIP-1066), which is not supported here. A null topic list means all topics.
  */
 final class DescribeLogDirsHandler implements ApiHandler<DescribeLogDirsRequestData, DescribeLogDirsResponseData> {
     private final LogDirService logDirs;

@@ -15,11 +15,11 @@ import org.apache.kafka.common.message.DescribeQuorumResponseData.TopicData;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * DescribeQuorum (key 55), versions 0-2: v1 has the times of replicas (KIP-836), v2 directories and nodes (KIP-853). The
- * metadata log is the journal that each node keeps: every registered node votes, the controller, with its epoch, stands for the
- * leader, and the version of the metadata is the end. What a lost node has of it is not known.
+ * DescribeQuorum (key 55), versions 0-2: v1 adds replica timestamps (KIP-836), v2 directories and nodes (KIP-853).
+ * Every broker keeps the metadata log, so all registered brokers are reported as voters, the controller and its epoch
+ * as the leader, and the metadata version as the log end offset. The offset of an unreachable broker is unknown.
  *
- * <p>Differs from Kafka: the nodes list no controller listener, because nothing speaks Raft here.
+ * <p>Differs from Kafka: nodes list no controller listener, because the KRaft protocol is not served.
  */
 final class DescribeQuorumHandler implements ApiHandler<DescribeQuorumRequestData, DescribeQuorumResponseData> {
     private static final String METADATA_TOPIC = "__cluster_metadata";

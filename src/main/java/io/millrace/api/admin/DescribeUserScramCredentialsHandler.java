@@ -22,8 +22,8 @@ import org.apache.kafka.common.message.DescribeUserScramCredentialsResponseData.
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * DescribeUserScramCredentials (key 50), version 0 (KIP-554): which mechanisms users have, with how many rounds; all users when none
- * is named. No known difference from Kafka.
+ * DescribeUserScramCredentials (key 50), version 0 (KIP-554): returns the mechanisms and iteration counts of the named
+ * users, or of all users if none is named. No known difference from Kafka.
  */
 final class DescribeUserScramCredentialsHandler
         implements ApiHandler<DescribeUserScramCredentialsRequestData, DescribeUserScramCredentialsResponseData> {
@@ -37,7 +37,9 @@ final class DescribeUserScramCredentialsHandler
     public Future<DescribeUserScramCredentialsResponseData> handle(
             RequestContext context, DescribeUserScramCredentialsRequestData request) {
         Optional<AccessRefused> missing = context.missing(DESCRIBE, CLUSTER, ResourcePattern.CLUSTER_NAME);
-        if (missing.isPresent()) { // Said here, as Kafka's class for the request fails where it names nobody.
+        if (missing
+                .isPresent()) { // Built here because Kafka's request class fails to build an error response if no user
+                                // is named.
             return Future.succeededFuture(new DescribeUserScramCredentialsResponseData()
                     .setErrorCode(missing.get().error().code())
                     .setErrorMessage(missing.get().getMessage()));

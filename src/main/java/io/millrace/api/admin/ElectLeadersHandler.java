@@ -23,8 +23,8 @@ import org.apache.kafka.common.message.ElectLeadersResponseData.ReplicaElectionR
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * ElectLeaders (key 43), versions 0-2: v1 has unclean elections (KIP-460). Asked about all partitions, only those that
- * needed an election are answered, as by Kafka.
+ * ElectLeaders (key 43), versions 0-2: v1 adds unclean elections (KIP-460). A request for all partitions returns only
+ * those that needed an election, as in Kafka.
  */
 final class ElectLeadersHandler implements ApiHandler<ElectLeadersRequestData, ElectLeadersResponseData> {
     private static final byte PREFERRED = 0;

@@ -16,8 +16,8 @@ import org.apache.kafka.common.message.ListConfigResourcesResponseData;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * ListConfigResources (key 74), versions 0-1: v0 lists client metrics only, v1 has types, and none asked for means all
- * (KIP-1142). Groups are those with configs of their own.
+ * ListConfigResources (key 74), versions 0-1: v0 lists client metrics only; v1 filters by type, and an empty filter
+ * means all (KIP-1142). Only groups that have their own configs are listed.
  */
 final class ListConfigResourcesHandler
         implements ApiHandler<ListConfigResourcesRequestData, ListConfigResourcesResponseData> {

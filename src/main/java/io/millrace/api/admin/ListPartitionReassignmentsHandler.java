@@ -16,7 +16,7 @@ import org.apache.kafka.common.message.ListPartitionReassignmentsResponseData;
 import org.apache.kafka.common.message.ListPartitionReassignmentsResponseData.OngoingPartitionReassignment;
 import org.apache.kafka.common.message.ListPartitionReassignmentsResponseData.OngoingTopicReassignment;
 
-/** ListPartitionReassignments (key 46), version 0 (KIP-455). Topics without a partition on its way are left out. */
+/** ListPartitionReassignments (key 46), version 0 (KIP-455). Topics without a reassignment in progress are omitted. */
 final class ListPartitionReassignmentsHandler
         implements ApiHandler<ListPartitionReassignmentsRequestData, ListPartitionReassignmentsResponseData> {
     private final ClusterView cluster;

@@ -1,9 +1,8 @@
 package io.millrace.api.admin;
 
 /**
- * Whose configs a request means, in the request's own terms: two are the same exactly when a client wrote the same.
- * Immutable.
+ * A config resource exactly as a request names it. Two are equal only if the client sent the same values. Immutable.
  *
- * @param type number of a resource type, which need not be one that exists
+ * @param type the resource type code, which may be invalid
  */
 record ResourceName(byte type, String name) {}

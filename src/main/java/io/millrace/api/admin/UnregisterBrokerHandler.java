@@ -11,8 +11,8 @@ import org.apache.kafka.common.message.UnregisterBrokerRequestData;
 import org.apache.kafka.common.message.UnregisterBrokerResponseData;
 
 /**
- * UnregisterBroker (key 64), version 0. Differs from Kafka: a node that runs or has replicas is refused, because its journal
- * counts for the majority and its replicas for the durability of records.
+ * UnregisterBroker (key 64), version 0. Differs from Kafka: a broker that is running or has replicas is rejected,
+ * because its metadata log counts toward the quorum and its replicas toward durability.
  */
 final class UnregisterBrokerHandler implements ApiHandler<UnregisterBrokerRequestData, UnregisterBrokerResponseData> {
     private final PartitionAdminService partitions;

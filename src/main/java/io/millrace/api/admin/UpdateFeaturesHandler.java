@@ -10,9 +10,9 @@ import org.apache.kafka.common.message.UpdateFeaturesResponseData.UpdatableFeatu
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * UpdateFeatures (key 57), versions 0-2 (KIP-584): v1 can be asked to check only, v2 has no answer for each feature. Nothing can be
- * switched on this broker: an update to the level that a feature has anyway succeeds, as in Kafka, where 0 is that of a feature
- * that the broker does not have; every other one is refused, and then nothing is changed.
+ * UpdateFeatures (key 57), versions 0-2 (KIP-584): v1 adds validate-only, v2 drops the per-feature results. No feature
+ * can be changed on this broker. An update to a feature's current level succeeds, as in Kafka, where an unknown feature
+ * has level 0. Any other update is rejected and changes nothing.
  */
 final class UpdateFeaturesHandler implements ApiHandler<UpdateFeaturesRequestData, UpdateFeaturesResponseData> {
     private static final short NO_ANSWER_FOR_EACH_SINCE = 2;

@@ -1,6 +1,4 @@
-/**
- * Handlers about configs, log directories and the cluster.
- */
+/** Handlers for configs, log directories and the cluster. */
 @NullMarked
 package io.millrace.api.admin;
 

@@ -33,7 +33,10 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourceType;
 
-/** Changes of users, access rules and delegation tokens. Of a credential, only whose it is counts here. Stateless. */
+/**
+ * Extracts audit events for changes to users, ACLs and delegation tokens. For a credential, only its owner is recorded.
+ * Stateless.
+ */
 final class AccessReadings {
     private static final AuditedApi SET_PASSWORD = of(PASSWORD_CHANGED, ApiKeys.ALTER_USER_SCRAM_CREDENTIALS);
     private static final AuditedApi DELETE_USER = of(USER_DELETED, ApiKeys.ALTER_USER_SCRAM_CREDENTIALS);
@@ -70,7 +73,7 @@ final class AccessReadings {
         notes.add(CREATE_TOKEN, answer.tokenId(), answer.errorCode(), owner);
     }
 
-    /** Requests name a token by its secret, and so nothing is said of which it is. */
+    /** Requests identify a token by its secret, so the event does not say which token it is. */
     private static void renewToken(
             RenewDelegationTokenRequestData request, RenewDelegationTokenResponseData answer, Notes notes) {
         notes.add(RENEW_TOKEN, "", answer.errorCode());

@@ -32,7 +32,7 @@ import org.apache.kafka.common.message.WriteTxnMarkersRequestData;
 import org.apache.kafka.common.message.WriteTxnMarkersResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 
-/** Changes of configs, quotas and the cluster. Stateless. */
+/** Extracts audit events for changes to configs, quotas and the cluster. Stateless. */
 final class ClusterReadings {
     private static final AuditedApi QUOTAS =
             new AuditedApi(ADMIN, UPDATED, ApiKeys.ALTER_CLIENT_QUOTAS.name, ALTER_CONFIGS, CLUSTER, "quota");

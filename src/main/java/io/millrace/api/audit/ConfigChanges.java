@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.apache.kafka.common.config.ConfigResource;
 import org.jspecify.annotations.Nullable;
 
-/** Changed settings of the kinds that Kafka has, in words. Stateless. */
+/** Formats changes to Kafka configs for audit events. Stateless. */
 final class ConfigChanges {
     private ConfigChanges() {}
 

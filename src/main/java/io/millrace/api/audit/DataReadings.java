@@ -32,7 +32,10 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.jspecify.annotations.Nullable;
 
-/** Records that are written and read, by topic. Of transactions, only refusals count here. Immutable. */
+/**
+ * Extracts audit events for produced and fetched records, by topic. For transactions, only denials are recorded.
+ * Immutable.
+ */
 record DataReadings(ClusterView cluster) {
     private static final AuditedApi WRITE_RECORDS =
             new AuditedApi(PRODUCE, Activity.UPDATED, ApiKeys.PRODUCE.name, WRITE, TOPIC);

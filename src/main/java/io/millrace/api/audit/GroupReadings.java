@@ -47,13 +47,16 @@ import org.apache.kafka.common.message.TxnOffsetCommitResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 
-/** Groups and where they stand. What members do all the time counts only when it is refused. Stateless. */
+/**
+ * Extracts audit events for groups and committed offsets. Routine member requests are recorded only when denied.
+ * Stateless.
+ */
 final class GroupReadings {
     private static final AuditedApi DELETE_GROUP =
             new AuditedApi(MANAGEMENT, Activity.DELETED, ApiKeys.DELETE_GROUPS.name, DELETE, GROUP);
     private static final AuditedApi COMMIT =
             new AuditedApi(CONSUME, Activity.READ, ApiKeys.OFFSET_COMMIT.name, READ, GROUP);
-    /** Positions that no member commits: those of {@code kafka-consumer-groups.sh --reset-offsets}, and of consumers on their own. */
+    /** Offset commits from non-members: {@code kafka-consumer-groups.sh --reset-offsets} and standalone consumers. */
     private static final AuditedApi SET_POSITIONS =
             new AuditedApi(MANAGEMENT, Activity.UPDATED, ApiKeys.OFFSET_COMMIT.name, READ, GROUP);
 

@@ -45,7 +45,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.jspecify.annotations.Nullable;
 
-/** Requests that change nothing and read no records. Stateless. */
+/** Extracts audit events for requests that change nothing and read no records. Stateless. */
 final class LookReadings {
     private static final AuditedApi METADATA = api(ApiKeys.METADATA, Operation.DESCRIBE, TOPIC);
     private static final AuditedApi POSITIONS = api(ApiKeys.OFFSET_FETCH, Operation.DESCRIBE, GROUP);
@@ -160,7 +160,7 @@ final class LookReadings {
                 (DescribeConfigsResponseData answer) -> worst(answer.results(), resource -> resource.errorCode()));
     }
 
-    /** An API whose answer has a part for each thing that was asked for. */
+    /** Registers an API whose response has an entry for each requested resource. */
     private static <Q extends ApiMessage, R extends ApiMessage, P> void addParts(
             RequestAudit audit,
             ApiKeys key,
@@ -174,7 +174,7 @@ final class LookReadings {
         audit.add(key, DESCRIBE, reading);
     }
 
-    /** An API about the cluster. */
+    /** Registers a cluster-level API. */
     private static <Q extends ApiMessage, R extends ApiMessage> void addWhole(
             RequestAudit audit, ApiKeys key, ToIntFunction<R> errorCode) {
         AuditedApi api = api(key, Operation.DESCRIBE, CLUSTER);
@@ -182,7 +182,7 @@ final class LookReadings {
         audit.add(key, DESCRIBE, reading);
     }
 
-    /** Whoever asks for all topics is told of those that it may see, which is one event. */
+    /** A request for all topics returns those that the caller may describe, and counts as one event. */
     private static void metadata(MetadataRequestData request, MetadataResponseData answer, Notes notes) {
         if (request.topics() == null) {
             notes.add(METADATA, "", (short) 0);

@@ -11,9 +11,9 @@ import java.util.Set;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
-/** Notes in the trail what a {@link Reading} finds in one request. Confined to it. */
+/** Writes the events that a {@link Reading} finds in one request to the audit log. Confined to that request. */
 final class Notes {
-    /** What clients hear who may not do something. */
+    /** The errors that indicate a denial. */
     private static final Set<Errors> REFUSALS = EnumSet.of(
             Errors.TOPIC_AUTHORIZATION_FAILED,
             Errors.GROUP_AUTHORIZATION_FAILED,
@@ -30,7 +30,7 @@ final class Notes {
         this.context = context;
     }
 
-    /** Whether something that ended so may be worth an event. */
+    /** Returns whether an operation with this result may need an event. */
     boolean keeps(AuditedApi api, short errorCode) {
         return errorCode != 0 || trail.keeps(api.kind());
     }
@@ -39,7 +39,7 @@ final class Notes {
         add(api, name, errorCode, "");
     }
 
-    /** One thing that a request was about; {@code detail} must not tell a secret. */
+    /** Records one resource of a request. {@code detail} must not contain secrets. */
     void add(AuditedApi api, @Nullable String name, short errorCode, String detail) {
         Errors error = errorCode == 0 ? Errors.NONE : Errors.forCode(errorCode);
         boolean refused = REFUSALS.contains(error);
@@ -55,7 +55,7 @@ final class Notes {
                 Integer.toString(context.correlationId()));
     }
 
-    /** One thing that is worth an event only when it was refused. */
+    /** Records a resource only if access was denied. */
     void addRefusal(AuditedApi api, @Nullable String name, short errorCode) {
         if (errorCode != 0 && REFUSALS.contains(Errors.forCode(errorCode))) {
             add(api, name, errorCode);

@@ -3,7 +3,7 @@ package io.millrace.api.audit;
 import org.apache.kafka.common.protocol.ApiMessage;
 
 /**
- * Finds out what a request was about, and what came of it.
+ * Extracts the resources and results of a request for the audit log.
  *
  * @param <Q> generated request message
  * @param <R> generated response message

@@ -17,7 +17,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Notes every request in the audit trail that is of a kind which is kept, or was refused. Thread-safe because it is immutable. */
+/** Writes a request to the audit log if its category is enabled or it was denied. Immutable and thread-safe. */
 public final class RequestAudit implements ApiWatch {
     private static final Logger log = LoggerFactory.getLogger(RequestAudit.class);
 
@@ -26,17 +26,17 @@ public final class RequestAudit implements ApiWatch {
     private final Map<ApiKeys, Entry> entries = new EnumMap<>(ApiKeys.class);
 
     /**
-     * An API.
+     * The audit settings of one API.
      *
-     * @param isChange whether every request of it changes more than records and positions of members
-     * @param isRead whether its requests have to be looked at
+     * @param isChange whether every request changes more than records and members' committed offsets
+     * @param isRead whether its requests must be inspected
      */
     private record Entry(boolean isChange, boolean isRead, Reading<ApiMessage, ApiMessage> reading) {}
 
     /**
-     * A watch over one node.
+     * Creates the auditor for one broker.
      *
-     * @param canRefuse whether access is controlled; nobody looks for refusals otherwise
+     * @param canRefuse whether authorization is enabled; if not, responses are not checked for denials
      */
     public RequestAudit(AuditTrail trail, ClusterView cluster, boolean canRefuse) {
         this.trail = trail;
@@ -53,19 +53,19 @@ public final class RequestAudit implements ApiWatch {
         add(key, Set.of(kind), reading);
     }
 
-    /** Lists an API whose requests may be of one kind or another. */
+    /** Registers an API whose requests can fall into several categories. */
     <Q extends ApiMessage, R extends ApiMessage> void add(ApiKeys key, Set<AuditKind> kinds, Reading<Q, R> reading) {
         boolean isRead = canRefuse || kinds.stream().anyMatch(trail::keeps);
         entries.put(key, new Entry(kinds.stream().allMatch(AuditKind::isChange), isRead, erase(reading)));
     }
 
-    // Safe as long as each key is listed with a reading of its own message types, as for handlers.
+    // Safe as long as each key is registered with an extractor of its own message types, as for handlers.
     @SuppressWarnings("unchecked")
     private static Reading<ApiMessage, ApiMessage> erase(Reading<? extends ApiMessage, ? extends ApiMessage> reading) {
         return (Reading<ApiMessage, ApiMessage>) reading;
     }
 
-    /** Whether somebody has said what requests of an API are about. */
+    /** Returns whether an extractor is registered for an API. */
     public boolean knows(ApiKeys key) {
         return entries.containsKey(key);
     }
@@ -84,7 +84,7 @@ public final class RequestAudit implements ApiWatch {
         if (entry != null && entry.isRead()) {
             try {
                 read(context, key, request, answer);
-            } catch (RuntimeException bug) { // The client gets its answer nevertheless.
+            } catch (RuntimeException bug) { // The client still gets its response.
                 log.error("{}: failed to create the audit event for a {} request", context.clientAddress(), key, bug);
             }
         }

@@ -28,7 +28,7 @@ import org.apache.kafka.common.message.ElectLeadersRequestData;
 import org.apache.kafka.common.message.ElectLeadersResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 
-/** Changes of topics and of where their partitions are. Stateless. */
+/** Extracts audit events for changes to topics and partition placement. Stateless. */
 final class TopicReadings {
     private static final AuditedApi CREATE_TOPICS =
             new AuditedApi(MANAGEMENT, CREATED, ApiKeys.CREATE_TOPICS.name, CREATE, TOPIC);
@@ -44,7 +44,7 @@ final class TopicReadings {
 
     private TopicReadings() {}
 
-    /** One that is about a topic and needs a right on the cluster. */
+    /** An API that acts on a topic but requires a cluster permission. */
     private static AuditedApi ofCluster(ApiKeys key) {
         return new AuditedApi(MANAGEMENT, UPDATED, key.name, ALTER, CLUSTER, "topic");
     }
@@ -127,7 +127,7 @@ final class TopicReadings {
                         ELECT, topic.topic(), worst(topic.partitionResult(), partition -> partition.errorCode())));
     }
 
-    /** The first error among parts of an answer. */
+    /** Returns the first error among the entries of a response. */
     static <T> short worst(Iterable<T> parts, ToIntFunction<T> errorCode) {
         for (T part : parts) {
             int code = errorCode.applyAsInt(part);

@@ -22,13 +22,13 @@ import org.apache.kafka.common.protocol.Errors;
 
 /**
  * ApiVersions (key 18), versions 0-5: v1 adds the throttle time, v3 is flexible and names the client's software
- * (KIP-511), v5 names the node the client means to talk to, so that it finds out when it reached another one (KIP-1242).
+ * (KIP-511), v5 names the broker that the client expects, so that misrouting is detected (KIP-1242).
  *
- * <p>The lowest Produce version is answered as 0 although 3 is the lowest that works, as Kafka does: older librdkafka
- * takes a broker without Produce 0 for one that cannot compress (KAFKA-18659). Of Kafka's features only {@code
- * transaction.version} is listed, by which producers know that each of their transactions gets an epoch of its own (KIP-890):
- * the others would promise APIs that this node does not have. A cluster also tells the level of its metadata, as Kafka does under
- * {@code metadata.version}.
+ * <p>As in Kafka, the minimum Produce version is advertised as 0 although 3 is the lowest supported: older librdkafka
+ * assumes that a broker without Produce v0 does not support compression (KAFKA-18659). The only Kafka feature listed is
+ * {@code transaction.version}, which tells producers that each transaction gets its own epoch (KIP-890); the others
+ * would imply APIs that this broker does not have. A cluster also reports its metadata level, as Kafka does with {@code
+ * metadata.version}.
  */
 final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequestData, ApiVersionsResponseData> {
     private static final Pattern SOFTWARE = Pattern.compile("[a-zA-Z0-9](?:[a-zA-Z0-9\\-.]*[a-zA-Z0-9])?");
@@ -79,7 +79,7 @@ final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequestData, Api
         return SOFTWARE.matcher(software).matches();
     }
 
-    /** The lowest supported version is given as 1: before version 4 of this API clients refuse 0 (KAFKA-17011). */
+    /** The minimum version is reported as 1, because clients reject 0 before version 4 of this API (KAFKA-17011). */
     private ApiVersionsResponseData features(ApiVersionsResponseData answer) {
         short transactions = Features.level(Features.TRANSACTION_VERSION);
         add(answer, Features.TRANSACTION_VERSION, transactions, transactions);

@@ -5,7 +5,7 @@ import io.millrace.api.Need;
 import io.millrace.cluster.ClusterView;
 import org.apache.kafka.common.protocol.ApiKeys;
 
-/** The part of the API table that is about the connection itself. */
+/** Registers the connection-level APIs. */
 public final class ConnectionApis {
     private ConnectionApis() {}
 

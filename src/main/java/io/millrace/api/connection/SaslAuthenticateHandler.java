@@ -7,8 +7,8 @@ import org.apache.kafka.common.message.SaslAuthenticateRequestData;
 import org.apache.kafka.common.message.SaslAuthenticateResponseData;
 
 /**
- * SaslAuthenticate (key 36), versions 0-2 (KIP-152): a message of the mechanism that was chosen. Version 1 adds how long the login
- * counts (KIP-368). No known difference from Kafka.
+ * SaslAuthenticate (key 36), versions 0-2 (KIP-152): carries one message of the chosen mechanism. Version 1 adds the
+ * session lifetime (KIP-368). No known difference from Kafka.
  */
 final class SaslAuthenticateHandler implements ApiHandler<SaslAuthenticateRequestData, SaslAuthenticateResponseData> {
     @Override

@@ -7,8 +7,8 @@ import org.apache.kafka.common.message.SaslHandshakeRequestData;
 import org.apache.kafka.common.message.SaslHandshakeResponseData;
 
 /**
- * SaslHandshake (key 17), versions 0-1 (KIP-43): the client chooses a mechanism. Behind version 0 the messages of the mechanism come
- * without headers. No known difference from Kafka.
+ * SaslHandshake (key 17), versions 0-1 (KIP-43): the client chooses a mechanism. After a v0 handshake, the mechanism's
+ * messages are sent without request headers. No known difference from Kafka.
  */
 final class SaslHandshakeHandler implements ApiHandler<SaslHandshakeRequestData, SaslHandshakeResponseData> {
     @Override

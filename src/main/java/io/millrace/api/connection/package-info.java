@@ -1,6 +1,4 @@
-/**
- * Handlers about the connection itself: ApiVersions, telemetry.
- */
+/** Connection-level handlers: ApiVersions and SASL. */
 @NullMarked
 package io.millrace.api.connection;
 

@@ -20,16 +20,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Fetches those partitions that a client may read. Asked for each request, since a session goes on when the rules change. Thread-safe
- * because it has no state of its own.
+ * Fetches only the partitions that the client may read. Authorizes every request, because a session outlives ACL
+ * changes. Stateless and thread-safe.
  */
 record AllowedFetch(FetchService service, ClusterView cluster) {
     private static final Refusal REFUSED =
             new Refusal(Refusal.Reason.TOPIC_NOT_ALLOWED, "The client is not authorized to read this topic.");
 
     /**
-     * To who may not see a topic, its id is one that nobody has. Who has read it in this session knows better, and hears that the right is
-     * gone: a consumer that is told of an unknown id drops the topic, and looks for it again only minutes after the right is back.
+     * The ID of a topic that the caller may not describe is reported as unknown. A client that has already read the
+     * topic in this session gets an authorization error instead: on an unknown ID, a consumer drops the topic and does
+     * not rediscover it until minutes after the permission is restored.
      */
     private static final Refusal UNKNOWN = new Refusal(Refusal.Reason.UNKNOWN_TOPIC_ID, "The topic ID does not exist.");
 
@@ -63,7 +64,9 @@ record AllowedFetch(FetchService service, ClusterView cluster) {
         });
     }
 
-    /** Why a partition is not read; empty when it is, or when its topic's id is one that the service does not know either. */
+    /**
+     * Returns the error for a partition; empty if it may be read, or if the service does not know its topic ID either.
+     */
     private Optional<Refusal> refusal(Access access, boolean byId, FetchTarget target) {
         PartitionRead read = target.read();
         if (!byId) {

@@ -13,8 +13,8 @@ import java.util.Optional;
 import org.apache.kafka.common.Uuid;
 
 /**
- * The leaders an answer names to a client that asked the wrong node (KIP-951), and where they are reached. Confined to the
- * answer it is made for.
+ * The current leaders and their endpoints, returned to a client that contacted the wrong broker (KIP-951). Confined to
+ * one response.
  */
 public final class CurrentLeaders {
     private final ClusterImage image;
@@ -29,7 +29,7 @@ public final class CurrentLeaders {
         this.context = context;
     }
 
-    /** The partition as this node knows it; its leader is among the endpoints from then on. */
+    /** Returns the partition's current registration and adds its leader to the endpoints. */
     public Optional<PartitionRegistration> of(Uuid topicId, String topic, int partition) {
         Optional<TopicRegistration> found =
                 topicId.equals(Uuid.ZERO_UUID) ? image.topic(topic) : image.topic(TopicIds.of(topicId));

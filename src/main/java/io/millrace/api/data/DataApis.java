@@ -18,11 +18,11 @@ import io.millrace.service.transaction.TransactionMarkers;
 import java.util.random.RandomGenerator;
 import org.apache.kafka.common.protocol.ApiKeys;
 
-/** The part of the API table that is about records and offsets. */
+/** Registers the APIs for records and offsets. */
 public final class DataApis {
     private DataApis() {}
 
-    /** What the handlers call. */
+    /** The services that the handlers call. */
     public record Services(
             ProduceService produce,
             FetchService fetch,

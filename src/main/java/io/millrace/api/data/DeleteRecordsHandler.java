@@ -24,10 +24,11 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.DeleteRecordsResponse;
 
 /**
- * DeleteRecords (key 21), versions 0-2: moves the log start offset up (KIP-107); v2 is flexible. Offset -1 stands for the
- * high watermark, anything else below 0 is out of range. Answered when every in-sync replica has written its new log start down, or
- * with REQUEST_TIMED_OUT; Kafka also waits for live replicas out of sync, and for no disk. Topics that the cluster keeps for itself are an INVALID_TOPIC_EXCEPTION,
- * here even where there is no such partition. No other known difference from Kafka.
+ * DeleteRecords (key 21), versions 0-2: advances the log start offset (KIP-107); v2 is flexible. Offset -1 means the
+ * high watermark; other negative offsets are out of range. Responds when every in-sync replica has persisted its new
+ * log start offset, or with REQUEST_TIMED_OUT. Kafka also waits for live out-of-sync replicas, but not for the disk.
+ * Internal topics fail with INVALID_TOPIC_EXCEPTION, here even if the partition does not exist. No other known
+ * difference from Kafka.
  */
 final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsRequestData, DeleteRecordsResponseData> {
     private static final int ANY_EPOCH = -1;

@@ -19,8 +19,8 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 
 /**
- * What a fetch found for each of its targets, in their order, ready to become an answer once. Owned by the request;
- * slices that do not make it into the answer are closed.
+ * Builds one fetch response from the results for its targets, in their order. Owned by the request; slices that are
+ * left out of the response are closed.
  */
 final class FetchAnswer {
     private static final long UNKNOWN_OFFSET = -1;
@@ -59,12 +59,12 @@ final class FetchAnswer {
                         .toList());
     }
 
-    /** Everything, for a full fetch. */
+    /** Builds a full response. */
     FetchResponseData complete(FetchSession session) {
         return respond(session, true);
     }
 
-    /** What the client does not know yet, for a fetch that continues a session. */
+    /** Builds an incremental response, with only what has changed. */
     FetchResponseData news(FetchSession session) {
         return respond(session, false);
     }
@@ -93,7 +93,7 @@ final class FetchAnswer {
         }
     }
 
-    /** The last topic of the answer if it is the one of the read, else a new one. */
+    /** Returns the response's last topic if it matches the read, otherwise a new one. */
     private static FetchableTopicResponse topicFor(PartitionRead read, List<FetchableTopicResponse> topics) {
         if (!topics.isEmpty()) {
             FetchableTopicResponse last = topics.get(topics.size() - 1);
@@ -140,7 +140,7 @@ final class FetchAnswer {
                 .setPartitionIndex(index)
                 .setErrorCode(error.code())
                 .setHighWatermark(UNKNOWN_OFFSET)
-                .setAbortedTransactions(unknown ? List.of() : null) // As Kafka fills them.
+                .setAbortedTransactions(unknown ? List.of() : null) // The same values as in Kafka.
                 .setRecords(MemoryRecords.EMPTY);
     }
 }

@@ -21,13 +21,14 @@ import org.apache.kafka.common.requests.FetchRequest;
 
 /**
  * Fetch (key 1), versions 4-18: v5 adds the log start offset, v7 sessions (KIP-227), v9 the current leader epoch
- * (KIP-320), v10 zstd, v11 the rack, with which followers serve as well (KIP-392); v12 is flexible and finds divergence (KIP-595), v13 names topics by id (KIP-516), v15 moves the replica's identity (KIP-903), v16 has room for
- * leaders (see {@link HintedFetchHandler}), v17 and v18 are for replicas.
+ * (KIP-320), v10 zstd, v11 the rack for follower fetching (KIP-392); v12 is flexible and detects divergence (KIP-595),
+ * v13 uses topic IDs (KIP-516), v15 moves the replica's identity (KIP-903), v16 adds leader hints (see {@link
+ * HintedFetchHandler}), v17 and v18 are for replicas.
  *
- * <p>Differs from Kafka: sizes below 0 count as 0 instead of being an error; an unknown isolation level is
- * INVALID_REQUEST; a fetch as a replica is NOT_LEADER_OR_FOLLOWER for every partition, because followers of this broker
- * use a protocol of their own. The zero topic id is UNKNOWN_TOPIC_ID for its partitions alone, as in Produce; Kafka 4.4
- * fails the whole request over it, or never answers.
+ * <p>Differs from Kafka: negative sizes count as 0 instead of being an error; an unknown isolation level is
+ * INVALID_REQUEST; a replica fetch gets NOT_LEADER_OR_FOLLOWER for every partition, because followers use a separate
+ * protocol. The zero topic ID is UNKNOWN_TOPIC_ID for its partitions only, as in Produce; Kafka 4.4 fails the whole
+ * request or never responds.
  */
 final class FetchHandler implements ApiHandler<FetchRequestData, FetchResponseData> {
     private static final short RACK_SINCE = 11;
@@ -60,7 +61,7 @@ final class FetchHandler implements ApiHandler<FetchRequestData, FetchResponseDa
                 .map(answer -> answer.complete(session).setSessionId(keep ? keep(session) : 0));
     }
 
-    /** Frees the new session first: the client may come back the moment it has the id. */
+    /** Releases the new session first, because the client may use the ID as soon as it has it. */
     private int keep(FetchSession session) {
         session.release(FetchMetadata.INITIAL_EPOCH);
         return sessions.add(session);

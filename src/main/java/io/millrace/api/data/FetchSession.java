@@ -14,20 +14,19 @@ import org.apache.kafka.common.message.FetchRequestData.ForgottenTopic;
 import org.apache.kafka.common.requests.FetchMetadata;
 
 /**
- * The partitions of one fetching client, in the order they are served (KIP-227); also the partitions of a single fetch
- * without a session.
+ * The partitions of a fetch session, in serving order (KIP-227). Also holds the partitions of a sessionless fetch.
  *
- * <p>Owned by the request that claimed it, from {@link #claim} to {@link #release}: the epoch is the claim, and its
- * volatile write hands the rest over from one event loop to another. A request that comes while another holds the
- * session has the wrong epoch, because a client has one fetch of a session in flight.
+ * <p>Owned by the request that claimed it, from {@link #claim} to {@link #release}. The epoch is the claim, and its
+ * volatile write publishes the other fields from one event loop to the next. A request that arrives while another holds
+ * the session has the wrong epoch, because a client has only one fetch per session in flight.
  */
 final class FetchSession {
-    /** No epoch of a client is negative but for {@link FetchMetadata#FINAL_EPOCH}, which claims nothing. */
+    /** The only negative client epoch is {@link FetchMetadata#FINAL_EPOCH}, which never claims a session. */
     private static final int CLAIMED = Integer.MIN_VALUE;
 
     private static final int SESSION_BYTES = 384;
 
-    /** A target with its key, read and map entry, and its place in a fetch that waits. */
+    /** The heap of one target with its key, read, map entry and slot in a parked fetch. */
     private static final int TARGET_BYTES = 320;
 
     private final boolean usesTopicIds;
@@ -35,7 +34,7 @@ final class FetchSession {
     private final AtomicInteger nextEpoch = new AtomicInteger(CLAIMED);
     private long heapBytes = SESSION_BYTES;
 
-    /** Claimed by its maker. */
+    /** A new session is claimed by its creator. */
     FetchSession(boolean usesTopicIds) {
         this.usesTopicIds = usesTopicIds;
     }
@@ -53,7 +52,7 @@ final class FetchSession {
         return heapBytes;
     }
 
-    /** Makes the caller the owner if the session is free and waits for this epoch. */
+    /** Makes the caller the owner if the session is free and expects this epoch. */
     boolean claim(int epoch) {
         return nextEpoch.compareAndSet(epoch, CLAIMED);
     }
@@ -63,12 +62,12 @@ final class FetchSession {
         return nextEpoch.get() != epoch;
     }
 
-    /** Frees the session for the request after the one with this epoch. */
+    /** Releases the session for the request that follows this epoch. */
     void release(int epoch) {
         nextEpoch.set(FetchMetadata.nextEpoch(epoch));
     }
 
-    /** Adds, changes and forgets partitions as the request says. */
+    /** Adds, updates and removes partitions as requested. */
     void update(FetchRequestData request) {
         for (FetchTopic topic : request.topics()) {
             for (FetchPartition partition : topic.partitions()) {
@@ -95,12 +94,12 @@ final class FetchSession {
         }
     }
 
-    /** The targets in serving order; a copy, so that they can be moved while the answer is made. */
+    /** Returns the targets in serving order, as a copy so that they can be reordered while the response is built. */
     List<FetchTarget> targets() {
         return new ArrayList<>(targets.values());
     }
 
-    /** Puts a partition that was given bytes behind all others, so that the others come first next time. */
+    /** Moves a partition that returned data to the end, so that the others are served first next time. */
     void served(FetchTarget target) {
         PartitionRead read = target.read();
         FetchTarget.Key key = new FetchTarget.Key(read.topicId(), read.topic(), read.partition());

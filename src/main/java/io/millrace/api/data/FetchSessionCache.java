@@ -10,12 +10,12 @@ import java.util.random.RandomGenerator;
 import org.apache.kafka.common.requests.FetchMetadata;
 
 /**
- * The fetch sessions of this node, limited in number and by {@code heap.sessions.max.bytes}. A full cache makes room for a new session by Kafka's rule: first for
- * one that was not used for two minutes, then for one with fewer partitions that is at least two minutes old; otherwise
- * the client goes without a session, which costs it longer requests and nothing else.
+ * This broker's fetch sessions, limited in number and by {@code heap.sessions.max.bytes}. A full cache evicts as Kafka
+ * does: first a session that has been unused for two minutes, then one that has fewer partitions and is at least two
+ * minutes old. Otherwise the client gets no session, which only costs it larger requests.
  *
- * <p>Thread-safe: lookups go to a concurrent map. The lock keeps two event loops from filling the last place at once; it
- * is taken when a session is made or removed or changes its size, not for every fetch.
+ * <p>Thread-safe: lookups use a concurrent map. The lock keeps two event loops from taking the last slot at once. It is
+ * taken when a session is created, removed or resized, not on every fetch.
  */
 final class FetchSessionCache {
     private static final long EVICTION_MS = 120_000;
@@ -27,7 +27,7 @@ final class FetchSessionCache {
     private final HeapAccount heap;
     private final ReentrantLock making = new ReentrantLock();
 
-    /** A session in its place. Thread-safe: the times and the size are only hints for eviction. */
+    /** A cache entry. Thread-safe: the times and the size are only hints for eviction. */
     private static final class Cached {
         private final int id;
         private final FetchSession session;
@@ -71,7 +71,7 @@ final class FetchSessionCache {
         }
     }
 
-    /** Takes note that a session was used and how large it is now; drops it when all together are too large. */
+    /** Updates a session's last use and size, and drops it if the total size exceeds the limit. */
     void touch(int id) {
         Cached cached = sessions.get(id);
         if (cached == null) {
@@ -98,7 +98,7 @@ final class FetchSessionCache {
         }
     }
 
-    /** Keeps a session if there is room for it; returns its id, or {@link FetchMetadata#INVALID_SESSION_ID}. */
+    /** Caches a session if there is space. Returns its ID, or {@link FetchMetadata#INVALID_SESSION_ID}. */
     int add(FetchSession session) {
         making.lock();
         try {
@@ -128,7 +128,8 @@ final class FetchSessionCache {
             return false;
         }
         while (sessions.size() >= maxSessions || !heap.admits(bytes)) {
-            // A session in use gives up only its slot: for heap, one large session could evict hundreds.
+            // An active session is evicted only for its slot, not for heap; otherwise one large session could evict
+            // hundreds.
             Optional<Cached> victim =
                     stale(nowMs).or(() -> heap.admits(bytes) ? smaller(bytes, nowMs) : Optional.empty());
             if (victim.isEmpty()) {

@@ -8,13 +8,13 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.BaseRecords;
 
 /**
- * One partition a client fetches: what to read next, and what it was told last. Owned by its {@link FetchSession}.
+ * One partition of a fetch session: the next read and the state last sent to the client. Owned by its {@link
+ * FetchSession}.
  *
- * <p>The read is kept ready, so that a session over many partitions costs nothing per request for those that do not
- * change.
+ * <p>The read is cached, so that unchanged partitions of a large session cost nothing per request.
  */
 final class FetchTarget {
-    /** Names a partition within a session: by topic id where the request's version has one, by name before. */
+    /** Identifies a partition within a session: by topic ID if the request version has one, otherwise by name. */
     record Key(TopicId topicId, String topic, int partition) {}
 
     private static final long NEVER_TOLD = -1;
@@ -32,12 +32,12 @@ final class FetchTarget {
         return read;
     }
 
-    /** Whether the client was ever let in here, and so knows the topic. */
+    /** Returns whether the client was ever authorized for this partition, and so knows the topic. */
     boolean served() {
         return served;
     }
 
-    /** The client moved on, or changed its mind. */
+    /** Applies the client's new fetch parameters. */
     void update(Key key, FetchPartition wanted) {
         read = read(key, wanted);
     }
@@ -54,9 +54,9 @@ final class FetchTarget {
     }
 
     /**
-     * Notes what the client is about to be told.
+     * Records the state that is about to be sent.
      *
-     * @return whether there is anything it does not know already
+     * @return whether there is anything new for the client
      */
     boolean tell(PartitionData answer) {
         boolean failed = answer.errorCode() != Errors.NONE.code();
@@ -67,7 +67,7 @@ final class FetchTarget {
                 || answer.logStartOffset() != toldLogStartOffset
                 || answer.divergingEpoch().epoch() >= 0
                 || answer.preferredReadReplica() >= 0;
-        // After an error everything is news again.
+        // After an error, the full state is sent again.
         toldHighWatermark = failed ? NEVER_TOLD : answer.highWatermark();
         toldLogStartOffset = answer.logStartOffset();
         return news;

@@ -12,8 +12,8 @@ import org.apache.kafka.common.message.FetchResponseData.PartitionData;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * Fetch with the present leader named to clients that asked another node or speak of an older term, from version 16
- * (KIP-951).
+ * Adds the current leader to Fetch responses for clients that contacted the wrong broker or sent an old leader epoch,
+ * from version 16 (KIP-951).
  */
 final class HintedFetchHandler implements ApiHandler<FetchRequestData, FetchResponseData> {
     private static final short LEADERS_SINCE = 16;

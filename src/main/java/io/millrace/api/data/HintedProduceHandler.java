@@ -11,7 +11,9 @@ import org.apache.kafka.common.message.ProduceResponseData.PartitionProduceRespo
 import org.apache.kafka.common.message.ProduceResponseData.TopicProduceResponse;
 import org.apache.kafka.common.protocol.Errors;
 
-/** Produce with the present leader named to clients that asked another node, from version 10 (KIP-951). */
+/**
+ * Adds the current leader to Produce responses for clients that contacted the wrong broker, from version 10 (KIP-951).
+ */
 final class HintedProduceHandler implements ApiHandler<ProduceRequestData, ProduceResponseData> {
     private static final short LEADERS_SINCE = 10;
 

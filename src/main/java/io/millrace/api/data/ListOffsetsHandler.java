@@ -36,12 +36,12 @@ import org.apache.kafka.common.message.ListOffsetsResponseData.ListOffsetsTopicR
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * ListOffsets (key 2), versions 1-11: v2 adds the isolation level, v4 the leader epoch, v6 is flexible, and new
- * questions came with v7 (largest timestamp, KIP-734), v8 (earliest local, KIP-405), v9 (latest tiered, KIP-1005) and
- * v11 (earliest to be uploaded, KIP-1023); a question before its version is UNSUPPORTED_VERSION.
+ * ListOffsets (key 2), versions 1-11: v2 adds the isolation level, v4 the leader epoch, v6 is flexible. New lookups
+ * came with v7 (max timestamp, KIP-734), v8 (earliest local, KIP-405), v9 (latest tiered, KIP-1005) and v11 (earliest
+ * pending upload, KIP-1023); using one in an earlier version is UNSUPPORTED_VERSION.
  *
- * <p>Without tiered storage earliest local is earliest, and what is tiered or to be uploaded is "none", as in Kafka
- * without it. A partition named twice is answered once, with INVALID_REQUEST. No known difference from Kafka.
+ * <p>Without tiered storage, earliest local equals earliest, and latest tiered and earliest pending upload find
+ * nothing, as in Kafka. A duplicate partition gets one result, INVALID_REQUEST. No known difference from Kafka.
  */
 final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequestData, ListOffsetsResponseData> {
     private static final int CONSUMER = -1;

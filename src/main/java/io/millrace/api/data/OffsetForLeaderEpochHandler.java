@@ -24,9 +24,9 @@ import org.apache.kafka.common.message.OffsetForLeaderEpochResponseData.OffsetFo
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * OffsetForLeaderEpoch (key 23), versions 2-4: where an epoch ends in the leader's log, so that a client finds out
- * whether its position was truncated (KIP-320); v3 tells followers from consumers, v4 is flexible. Before consumers asked this, brokers
- * did: who may act as one need not see the topics. No known difference from Kafka.
+ * OffsetForLeaderEpoch (key 23), versions 2-4: returns the end offset of an epoch in the leader's log, so that a client
+ * can detect truncation (KIP-320); v3 distinguishes followers from consumers, v4 is flexible. The API was originally
+ * for brokers, so a caller with broker permissions needs none on the topics. No known difference from Kafka.
  */
 final class OffsetForLeaderEpochHandler
         implements ApiHandler<OffsetForLeaderEpochRequestData, OffsetForLeaderEpochResponseData> {

@@ -35,13 +35,16 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 
 /**
  * Produce (key 0), versions 3-13: v5 adds the log start offset, v7 zstd (KIP-110), v8 an error message (KIP-467), v9 is
- * flexible, v10 has room for the current leader (see {@link HintedProduceHandler}), v11 may say TRANSACTION_ABORTABLE, with v12 a
- * partition becomes part of the transaction by being written to (both KIP-890), v13 names topics by id (KIP-516).
+ * flexible, v10 adds the current leader (see {@link HintedProduceHandler}), v11 may return TRANSACTION_ABORTABLE, v12
+ * adds partitions to the transaction implicitly (both KIP-890), v13 uses topic IDs (KIP-516).
  *
- * <p>With acks=0 nothing is answered, and an error closes the connection, which is the only sign such a producer can
- * see. A node that is cut off from the others closes the connection behind its answer: clients like to ask the node that has
- * nothing to do for the new leader, and it would be this one for as long as it is cut off. Differs from Kafka: errors carry a message wherever the version has room for it; records that are null are
- * INVALID_RECORD, where Kafka never answers; a partition named twice is appended twice and answered twice. Nobody may write to internal topics, where Kafka trusts whoever calls itself {@code __admin_client}.
+ * <p>With acks=0 there is no response, and an error closes the connection, which is the only signal such a producer can
+ * see. An isolated broker closes the connection after its response: clients request metadata from the least loaded
+ * broker, which would be this one for as long as it is isolated.
+ *
+ * <p>Differs from Kafka: errors carry a message in every version that allows one; null records are INVALID_RECORD,
+ * where Kafka never responds; a duplicate partition is appended twice and gets two results. No client may write to
+ * internal topics, whereas Kafka trusts the client ID {@code __admin_client}.
  */
 final class ProduceHandler implements ApiHandler<ProduceRequestData, ProduceResponseData> {
     private static final short ABORTABLE_SINCE = 11;
@@ -96,8 +99,9 @@ final class ProduceHandler implements ApiHandler<ProduceRequestData, ProduceResp
     }
 
     /**
-     * Asks under the name that the topic has here; one whose id nobody knows is for the service to complain about. A producer that may not
-     * even see the topic any more is told so, as by Kafka: of an unknown id it would think that it is news to this node, and try for minutes.
+     * Authorizes by topic name; an unknown ID is left for the service to reject. As in Kafka, a producer that may no
+     * longer even describe the topic gets an authorization error. It would take an unknown ID for stale broker metadata
+     * and retry for minutes.
      */
     private boolean mayWrite(RequestContext context, TopicProduceData topic) {
         if (context.access() == Access.EVERYTHING) {
@@ -112,7 +116,7 @@ final class ProduceHandler implements ApiHandler<ProduceRequestData, ProduceResp
                 .orElse(true);
     }
 
-    /** Has a producer that can be told nothing of use here look for a leader elsewhere. */
+    /** Makes the producer look for the leader elsewhere if this broker has no usable metadata. */
     private static void sendToOthers(RequestContext context, List<Outcome<AppendReply>> outcomes) {
         for (Outcome<AppendReply> outcome : outcomes) {
             if (outcome instanceof Outcome.Refused<AppendReply> refused
@@ -188,7 +192,7 @@ final class ProduceHandler implements ApiHandler<ProduceRequestData, ProduceResp
                 .setLogStartOffset(reply.logStartOffset());
     }
 
-    /** Errors of transactions that older clients would take for the end of everything. */
+    /** Maps transaction errors that older clients would treat as fatal. */
     private static Errors errorIn(short version, Refusal refusal) {
         boolean known = switch (refusal.reason()) {
             case TRANSACTION_ABORTABLE -> version >= ABORTABLE_SINCE;
@@ -215,7 +219,10 @@ final class ProduceHandler implements ApiHandler<ProduceRequestData, ProduceResp
                 .setLogStartOffset(-1);
     }
 
-    /** The caller may not write in this transaction, or names none for transactional records: nothing is appended. */
+    /**
+     * Rejects all partitions, because the caller is not authorized for the transaction or sent transactional records
+     * without a transactional ID.
+     */
     private static ProduceResponseData refuseAll(ProduceRequestData request) {
         ProduceResponseData response = new ProduceResponseData();
         for (TopicProduceData topic : request.topicData()) {

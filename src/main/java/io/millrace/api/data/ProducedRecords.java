@@ -7,10 +7,10 @@ import java.util.Optional;
 import java.util.zip.CRC32C;
 
 /**
- * What the Produce API itself asks of a partition's records, before the log looks at them: exactly one whole batch of
- * magic 2, and a compression the request's version knows.
+ * The Produce API's own validation of a partition's records, before the log's: exactly one whole batch with magic 2,
+ * and a compression type that the request version supports.
  *
- * <p>Pure; reads the batch header only, and the rest where its length is in doubt.
+ * <p>Pure. Reads only the batch header, unless the batch length looks wrong.
  */
 final class ProducedRecords {
     private static final int LENGTH_POSITION = 8;
@@ -27,7 +27,7 @@ final class ProducedRecords {
 
     private ProducedRecords() {}
 
-    /** Why the records are refused; empty when they may go to the log. */
+    /** Returns the reason for rejecting the records; empty if they may be appended. */
     static Optional<Refusal> refusal(ByteBuffer records, short version) {
         int start = records.position();
         if (records.remaining() < HEADER_BYTES) {
@@ -52,7 +52,7 @@ final class ProducedRecords {
         }
         if (batchBytes != records.remaining()) {
             return refuse(
-                    // Whoever sent more than one batch would do it again; where the length was damaged, again helps.
+                    // A retry helps if the length was corrupted, but not if the client sent several batches.
                     batchBytes < records.remaining() && !crcIsValid(records, (int) batchBytes)
                             ? Reason.CORRUPT_MESSAGE
                             : Reason.INVALID_RECORD,

@@ -21,9 +21,8 @@ import org.apache.kafka.common.message.WriteTxnMarkersResponseData.WritableTxnMa
 import org.apache.kafka.common.message.WriteTxnMarkersResponseData.WritableTxnMarkerTopicResult;
 
 /**
- * WriteTxnMarkers (key 27), versions 1-2, with which tools end transactions that hang: v1 is flexible, v2 says of which
- * version the transaction is (KIP-1228). The nodes themselves have a protocol of their own for it. No known difference from
- * Kafka.
+ * WriteTxnMarkers (key 27), versions 1-2, which tools use to end hanging transactions: v1 is flexible, v2 adds the
+ * transaction version (KIP-1228). Brokers use a separate protocol for markers. No known difference from Kafka.
  */
 final class WriteTxnMarkersHandler implements ApiHandler<WriteTxnMarkersRequestData, WriteTxnMarkersResponseData> {
     private final TransactionMarkers markers;

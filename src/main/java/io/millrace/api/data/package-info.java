@@ -1,6 +1,6 @@
 /**
- * Handlers about records and offsets: Produce, Fetch and its sessions, ListOffsets, OffsetForLeaderEpoch, DeleteRecords,
- * InitProducerId.
+ * Handlers for records and offsets: Produce, Fetch and its sessions, ListOffsets, OffsetForLeaderEpoch, DeleteRecords,
+ * DescribeProducers, WriteTxnMarkers.
  */
 @NullMarked
 package io.millrace.api.data;

@@ -3,11 +3,11 @@ package io.millrace.api.group;
 import io.millrace.api.RequestContext;
 import io.millrace.coordinator.group.event.ClientIdentity;
 
-/** Who a request comes from, as groups remember their members. */
+/** Derives the client identity that groups store for their members. */
 public final class ClientIdentities {
     private ClientIdentities() {}
 
-    /** Client id and machine, the latter as Kafka prints it. */
+    /** Returns the client ID and the host, formatted as in Kafka. */
     public static ClientIdentity of(RequestContext context) {
         return new ClientIdentity(context.clientId(), "/" + context.clientHost());
     }

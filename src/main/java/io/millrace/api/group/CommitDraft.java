@@ -13,15 +13,15 @@ import java.util.function.UnaryOperator;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * The partitions of a commit that exist, each with its slot in the answer in the making; slots of those that do not exist say so
- * at once. Confined to the handling of one request.
+ * Collects the existing partitions of an offset commit, each with its slot in the response. Slots of unknown partitions
+ * get their error immediately. Confined to one request.
  */
 final class CommitDraft {
     private final boolean byId;
     private final List<Position> positions = new ArrayList<>();
     private final List<Slot> slots = new ArrayList<>();
 
-    /** Where a partition's error goes. */
+    /** Receives a partition's error code. */
     @FunctionalInterface
     interface Slot {
         void errorCode(short code);
@@ -32,7 +32,7 @@ final class CommitDraft {
         this.byId = byId;
     }
 
-    /** Takes a partition of a topic, or tells that the caller gets no such topic. */
+    /** Adds a partition, or sets its error if the topic could not be resolved for the caller. */
     void add(
             Outcome<TopicRegistration> asked,
             int partition,
@@ -54,12 +54,15 @@ final class CommitDraft {
         slots.add(slot);
     }
 
-    /** What the group is asked for. */
+    /** Returns the offsets to submit to the group coordinator. */
     List<Position> positions() {
         return positions;
     }
 
-    /** Takes the group's answers, in the order of {@link #positions}, in words that the version of the request knows. */
+    /**
+     * Fills in the coordinator's results, in the order of {@link #positions}, mapped to errors that the request version
+     * supports.
+     */
     void fill(List<StoredPosition> stored, UnaryOperator<Errors> inVersion) {
         for (int index = 0; index < slots.size(); index++) {
             Errors error = ErrorCodes.of(stored.get(index).refusal());
@@ -70,7 +73,7 @@ final class CommitDraft {
         }
     }
 
-    /** Gives one error to all that the group was asked for. */
+    /** Sets the same error on all submitted partitions. */
     void refuse(Errors error) {
         slots.forEach(slot -> slot.errorCode(error.code()));
     }

@@ -30,8 +30,8 @@ import org.apache.kafka.common.message.ConsumerGroupDescribeResponseData.Member;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * ConsumerGroupDescribe (key 69), versions 0-1 (KIP-848): v1 adds the type of each member (KIP-1099). Partitions of topics
- * that were deleted meanwhile are left out, for they have no name. No known difference from Kafka.
+ * ConsumerGroupDescribe (key 69), versions 0-1 (KIP-848): v1 adds the member type (KIP-1099). Partitions of deleted
+ * topics are omitted, because they have no name. No known difference from Kafka.
  */
 final class ConsumerGroupDescribeHandler
         implements ApiHandler<ConsumerGroupDescribeRequestData, ConsumerGroupDescribeResponseData> {
@@ -79,7 +79,7 @@ final class ConsumerGroupDescribeHandler
                         : failed(groupId, ((Outcome.Refused<ConsumerGroupDescribe.Reply>) outcome).refusal()));
     }
 
-    /** A group whose members have topics that the caller may not see is not shown at all. */
+    /** Hides the whole group if its members have topics that the caller may not describe. */
     private static DescribedGroup visible(RequestContext context, DescribedGroup group) {
         boolean seen = group.members().stream()
                 .flatMap(member -> Stream.of(member.assignment(), member.targetAssignment()))

@@ -21,9 +21,9 @@ import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData.Assignment;
 
 /**
- * ConsumerGroupHeartbeat (key 68), versions 0-1 (KIP-848): v1 adds subscriptions by regular expression and lets the member
- * choose its own id (KIP-1082); in v0 a member that joins without an id is given one. Members of the classic protocol may be in
- * the same group meanwhile, as {@code group.consumer.migration.policy} allows.
+ * ConsumerGroupHeartbeat (key 68), versions 0-1 (KIP-848): v1 adds regex subscriptions and client-generated member IDs
+ * (KIP-1082); in v0 a member that joins without an ID is assigned one. Classic protocol members may be in the same
+ * group, subject to {@code group.consumer.migration.policy}.
  */
 final class ConsumerGroupHeartbeatHandler
         implements ApiHandler<ConsumerGroupHeartbeatRequestData, ConsumerGroupHeartbeatResponseData> {

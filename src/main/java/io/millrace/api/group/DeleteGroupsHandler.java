@@ -18,8 +18,8 @@ import org.apache.kafka.common.message.DeleteGroupsResponseData.DeletableGroupRe
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * DeleteGroups (key 42), versions 0-3: v2 is flexible, v3 adds error messages. Groups without members are forgotten with
- * their offsets. A group that is named twice is answered once, as in Kafka.
+ * DeleteGroups (key 42), versions 0-3: v2 is flexible, v3 adds error messages. Deletes empty groups and their offsets.
+ * A duplicate group gets one result, as in Kafka.
  */
 final class DeleteGroupsHandler implements ApiHandler<DeleteGroupsRequestData, DeleteGroupsResponseData> {
     private final GroupService groups;

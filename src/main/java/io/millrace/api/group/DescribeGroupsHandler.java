@@ -22,8 +22,9 @@ import org.apache.kafka.common.message.DescribeGroupsResponseData.DescribedGroup
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * DescribeGroups (key 15), versions 0-6: v3 adds authorized operations, v4 group instance ids (KIP-345), v5 is flexible, v6
- * says when there is no such group (KIP-1043), which before is a group in the state Dead. No known difference from Kafka.
+ * DescribeGroups (key 15), versions 0-6: v3 adds authorized operations, v4 group instance IDs (KIP-345), v5 is
+ * flexible, v6 returns an error for an unknown group (KIP-1043), which earlier versions report as Dead. No known
+ * difference from Kafka.
  */
 final class DescribeGroupsHandler implements ApiHandler<DescribeGroupsRequestData, DescribeGroupsResponseData> {
     private static final int NOT_FOUND_SINCE = 6;

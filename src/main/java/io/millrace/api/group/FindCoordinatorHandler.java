@@ -21,11 +21,11 @@ import org.apache.kafka.common.message.FindCoordinatorResponseData.Coordinator;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * FindCoordinator (key 10), versions 0-6: v1 has coordinators of transactions, v4 asks for many keys at once (KIP-699), v6
- * has share groups (KIP-932).
+ * FindCoordinator (key 10), versions 0-6: v1 adds transaction coordinators, v4 batches keys (KIP-699), v6 adds share
+ * coordinators (KIP-932).
  *
- * <p>Deviations from Kafka: the internal topic is created before the answer, where Kafka lets the client ask again. Share
- * groups are refused for good, like types that do not exist.
+ * <p>Differs from Kafka: the internal topic is created before the response, whereas Kafka makes the client retry. Share
+ * coordinator keys are rejected with INVALID_REQUEST, like unknown key types.
  */
 final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorRequestData, FindCoordinatorResponseData> {
     private static final int MANY_KEYS_SINCE = 4;
@@ -82,7 +82,7 @@ final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorRequestD
                 .setPort(address.port());
     }
 
-    /** A producer asks whom it is connected with, again and again: only the end of that connection sends it to another node. */
+    /** A producer keeps retrying on the same connection; only closing it sends the producer to another broker. */
     private static Coordinator failed(RequestContext context, String key, Refusal refusal) {
         if (refusal.reason() == Refusal.Reason.SEPARATED) {
             context.closeConnection(refusal.message());

@@ -23,7 +23,7 @@ import org.apache.kafka.common.message.SyncGroupRequestData;
 import org.apache.kafka.common.message.TxnOffsetCommitRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 
-/** The part of the API table that is about consumer groups and their offsets. */
+/** Registers the APIs for consumer groups and their offsets. */
 public final class GroupApis {
     private GroupApis() {}
 

@@ -29,10 +29,10 @@ import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchRespon
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * The part of an OffsetFetch answer that is about one group. Confined to its request.
+ * Builds one group's part of an OffsetFetch response. Confined to its request.
  *
- * <p>A topic that the caller may not see, or that is named by an id that nobody knows, is answered here, behind the others, for which the
- * group is asked by name. What the group refuses as a whole is an answer without topics.
+ * <p>Topics that the caller may not describe, and unknown topic IDs, are handled here and listed after the others,
+ * which are looked up in the group by name. A group-level error yields a response without topics.
  */
 final class GroupOffsets {
     private final GroupService groups;
@@ -78,7 +78,7 @@ final class GroupOffsets {
             List<OffsetFetchRequestTopics> topics, List<OffsetFetchResponseTopics> unknown) {
         List<TopicPartition> wanted = new ArrayList<>();
         for (OffsetFetchRequestTopics topic : topics) {
-            // A group may have positions of a topic that is gone.
+            // A group may have committed offsets for a deleted topic.
             Outcome<String> name = topicsById
                     ? asked.of(DESCRIBE, topic.topicId()).map(TopicRegistration::name)
                     : asked.name(DESCRIBE, topic.name());
@@ -106,7 +106,7 @@ final class GroupOffsets {
                         .toList());
     }
 
-    /** What the caller may see of it: without topics in a request, the group answers with all that it has. */
+    /** Adds only what the caller may describe, because a request without topics returns all of the group's offsets. */
     private void add(OffsetFetchResponseGroup response, List<FetchedPosition> positions) {
         ClusterImage image = asked.image();
         Map<String, OffsetFetchResponseTopics> byName = new LinkedHashMap<>();

@@ -21,9 +21,10 @@ import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * JoinGroup (key 11), versions 0-9: v1 adds the rebalance timeout, v4 has new members ask twice (KIP-394), v5 static members
- * (KIP-345), v6 is flexible, v7 answers the protocol type (KIP-559), v8 adds the reason (KIP-800), v9 tells a leader to keep
- * the assignment (KIP-814). Answered when the generation begins. No known difference from Kafka.
+ * JoinGroup (key 11), versions 0-9: v1 adds the rebalance timeout, v4 makes new members rejoin with an assigned ID
+ * (KIP-394), v5 adds static members (KIP-345), v6 is flexible, v7 returns the protocol type (KIP-559), v8 adds the
+ * reason (KIP-800), v9 can tell the leader to skip assignment (KIP-814). Responds when the generation begins. No known
+ * difference from Kafka.
  */
 final class JoinGroupHandler implements ApiHandler<JoinGroupRequestData, JoinGroupResponseData> {
     private static final int REBALANCE_TIMEOUT_SINCE = 1;
@@ -70,7 +71,7 @@ final class JoinGroupHandler implements ApiHandler<JoinGroupRequestData, JoinGro
                 Objects.requireNonNullElse(request.reason(), ""));
     }
 
-    /** A coordinator that does not serve says nothing about members; one that refuses repeats whom it refused. */
+    /** An unavailable coordinator returns no member ID; a rejection echoes the requested one. */
     private static String memberId(JoinGroupRequestData request, Refusal refusal) {
         return switch (refusal.reason()) {
             case NOT_COORDINATOR, COORDINATOR_NOT_AVAILABLE, COORDINATOR_LOAD_IN_PROGRESS, UNKNOWN_SERVER_ERROR -> "";

@@ -17,8 +17,9 @@ import org.apache.kafka.common.message.LeaveGroupResponseData;
 import org.apache.kafka.common.message.LeaveGroupResponseData.MemberResponse;
 
 /**
- * LeaveGroup (key 13), versions 0-5: v3 takes many members, also by group instance id (KIP-345), v4 is flexible, v5 adds
- * reasons (KIP-800). Before v3 the one member's error is the answer's. No known difference from Kafka.
+ * LeaveGroup (key 13), versions 0-5: v3 accepts multiple members, also by group instance ID (KIP-345), v4 is flexible,
+ * v5 adds reasons (KIP-800). Before v3 the single member's error is the top-level error. No known difference from
+ * Kafka.
  */
 final class LeaveGroupHandler implements ApiHandler<LeaveGroupRequestData, LeaveGroupResponseData> {
     private static final int MANY_MEMBERS_SINCE = 3;

@@ -17,8 +17,8 @@ import org.apache.kafka.common.message.ListGroupsResponseData;
 import org.apache.kafka.common.message.ListGroupsResponseData.ListedGroup;
 
 /**
- * ListGroups (key 16), versions 0-5: v3 is flexible, v4 filters by state (KIP-518), v5 by type (KIP-848). Lists the groups
- * that this node coordinates. No known difference from Kafka.
+ * ListGroups (key 16), versions 0-5: v3 is flexible, v4 filters by state (KIP-518), v5 by type (KIP-848). Lists the
+ * groups that this broker coordinates. No known difference from Kafka.
  */
 final class ListGroupsHandler implements ApiHandler<ListGroupsRequestData, ListGroupsResponseData> {
     private final GroupService groups;

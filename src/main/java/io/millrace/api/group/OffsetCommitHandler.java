@@ -32,10 +32,12 @@ import org.apache.kafka.common.message.OffsetCommitResponseData.OffsetCommitResp
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * OffsetCommit (key 8), versions 2-10: v5 drops the retention time, v6 adds leader epochs (KIP-320), v7 the group instance id
- * (KIP-345), v8 is flexible, v9 knows member epochs (KIP-848), v10 names topics by id. Partitions that do not exist, or
- * not for the caller, are refused here; the rest is the group's business. Differs from Kafka in that the id of a topic which the caller
- * may not see is unknown, unless the group gave it to this member: a consumer that lost its right has to hear of that.
+ * OffsetCommit (key 8), versions 2-10: v5 drops the retention time, v6 adds leader epochs (KIP-320), v7 the group
+ * instance ID (KIP-345), v8 is flexible, v9 supports member epochs (KIP-848), v10 uses topic IDs. Unknown and
+ * unauthorized partitions are rejected here; the coordinator handles the rest.
+ *
+ * <p>Differs from Kafka: the ID of a topic that the caller may not describe is reported as unknown, unless the group
+ * assigned it to this member, because a consumer must learn that it lost its permission.
  */
 final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequestData, OffsetCommitResponseData> {
     private static final int RETENTION_UNTIL = 4;
@@ -61,7 +63,7 @@ final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequestData, O
                 : commit(context, request, asked, Set.of());
     }
 
-    /** The topics that a member of a consumer group has partitions of; none where it is no such member. */
+    /** Returns the topics assigned to a consumer group member; none if there is no such member. */
     private Future<Set<TopicId>> ownedBy(String groupId, String memberId) {
         return groups.submit(groupId, new ConsumerGroupDescribe(groupId)).map(outcome -> {
             List<DescribedMember> members = outcome instanceof Outcome.Done<ConsumerGroupDescribe.Reply> done
@@ -75,7 +77,7 @@ final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequestData, O
         });
     }
 
-    /** @param owned topics of which the caller may know that they are there, whatever it may do with them now */
+    /** @param owned the topics whose existence may be revealed to the caller, regardless of its current permissions */
     private Future<OffsetCommitResponseData> commit(
             RequestContext context, OffsetCommitRequestData request, AskedTopics asked, Set<TopicId> owned) {
         OffsetCommitResponseData response = new OffsetCommitResponseData();
@@ -103,7 +105,7 @@ final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequestData, O
                 });
     }
 
-    /** Also those that do not exist, but not those that the caller may not read. */
+    /** Includes unknown partitions, but not those that the caller may not read. */
     private static void refuseAll(OffsetCommitResponseData response, Errors error) {
         response.topics().stream()
                 .flatMap(topic -> topic.partitions().stream())

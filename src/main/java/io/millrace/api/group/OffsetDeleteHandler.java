@@ -24,8 +24,8 @@ import org.apache.kafka.common.message.OffsetDeleteResponseData.OffsetDeleteResp
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * OffsetDelete (key 47), version 0 (KIP-496): forgets committed offsets of topics that a group is not subscribed to. Topics
- * that do not exist are refused here. What the group refuses as a whole is the error of the answer, without topics. No known
+ * OffsetDelete (key 47), version 0 (KIP-496): deletes the committed offsets of topics that a group is not subscribed
+ * to. Unknown topics are rejected here. A group-level error becomes the top-level error, without topics. No known
  * difference from Kafka.
  */
 final class OffsetDeleteHandler implements ApiHandler<OffsetDeleteRequestData, OffsetDeleteResponseData> {

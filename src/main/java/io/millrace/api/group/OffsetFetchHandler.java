@@ -19,10 +19,10 @@ import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchRespon
 import org.jspecify.annotations.Nullable;
 
 /**
- * OffsetFetch (key 9), versions 1-10: v2 asks for all topics with null and has an error for the whole answer, v5 answers
- * leader epochs, v6 is flexible, v7 wants stable offsets only (KIP-447), v8 asks for many groups (KIP-709), v9 checks members
- * (KIP-848), v10 names topics by id. Requests before v8 are answered as a request for one group. No known difference from
- * Kafka.
+ * OffsetFetch (key 9), versions 1-10: v2 accepts null for all topics and adds a top-level error, v5 returns leader
+ * epochs, v6 is flexible, v7 can require stable offsets (KIP-447), v8 accepts multiple groups (KIP-709), v9 validates
+ * members (KIP-848), v10 uses topic IDs. Requests before v8 are handled as a request for one group. No known difference
+ * from Kafka.
  */
 final class OffsetFetchHandler implements ApiHandler<OffsetFetchRequestData, OffsetFetchResponseData> {
     private static final int TOP_LEVEL_ERROR_SINCE = 2;

@@ -16,8 +16,8 @@ import org.apache.kafka.common.message.SyncGroupResponseData;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * SyncGroup (key 14), versions 0-5: v3 adds the group instance id (KIP-345), v4 is flexible, v5 says and answers protocol
- * type and name, and must say them (KIP-559). Answered when the leader has brought the assignment. No known difference from
+ * SyncGroup (key 14), versions 0-5: v3 adds the group instance ID (KIP-345), v4 is flexible, v5 requires and returns
+ * the protocol type and name (KIP-559). Responds when the leader has sent the assignment. No known difference from
  * Kafka.
  */
 final class SyncGroupHandler implements ApiHandler<SyncGroupRequestData, SyncGroupResponseData> {

@@ -25,9 +25,9 @@ import org.apache.kafka.common.message.TxnOffsetCommitResponseData.TxnOffsetComm
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * TxnOffsetCommit (key 28), versions 0-6: v2 adds leader epochs, v3 the member and its generation (KIP-447) and is flexible,
- * v4 may say TRANSACTION_ABORTABLE, with v5 the group becomes part of the transaction by the commit (both KIP-890), v6 names
- * topics by id. No known difference from Kafka.
+ * TxnOffsetCommit (key 28), versions 0-6: v2 adds leader epochs, v3 adds the member and its generation (KIP-447) and is
+ * flexible, v4 may return TRANSACTION_ABORTABLE, v5 adds the group to the transaction implicitly (both KIP-890), v6
+ * uses topic IDs. No known difference from Kafka.
  */
 final class TxnOffsetCommitHandler implements ApiHandler<TxnOffsetCommitRequestData, TxnOffsetCommitResponseData> {
     private static final int ABORTABLE_SINCE = 4;
@@ -103,7 +103,7 @@ final class TxnOffsetCommitHandler implements ApiHandler<TxnOffsetCommitRequestD
                 positions);
     }
 
-    /** What a version knows to say. */
+    /** Maps an error to one that the request version supports. */
     private static Errors errorIn(int version, Errors error) {
         return switch (error) {
             case TRANSACTION_ABORTABLE -> version >= ABORTABLE_SINCE ? error : Errors.INVALID_TXN_STATE;

@@ -1,6 +1,4 @@
-/**
- * Handlers about consumer groups and their offsets.
- */
+/** Handlers for consumer groups and their offsets. */
 @NullMarked
 package io.millrace.api.group;
 

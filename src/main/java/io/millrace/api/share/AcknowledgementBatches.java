@@ -7,9 +7,12 @@ import io.millrace.coordinator.share.Acknowledgement.Verdict;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Acknowledgements of one partition as the wire has them: ranges with one type for all, or one for each offset. Confined to its request. */
+/**
+ * Decodes one partition's acknowledgements from the wire format: ranges with one type for all offsets, or one per
+ * offset. Confined to its request.
+ */
 final class AcknowledgementBatches {
-    /** By their number on the wire. */
+    /** Indexed by wire code. */
     private static final List<Verdict> TYPES =
             List.of(Verdict.GAP, Verdict.ACCEPT, Verdict.RELEASE, Verdict.REJECT, Verdict.RENEW);
 
@@ -20,10 +23,10 @@ final class AcknowledgementBatches {
     private String wrong = "";
 
     /**
-     * None yet.
+     * Creates an empty collection.
      *
-     * @param knowsRenew whether the version of the request has that type
-     * @param saysRenew whether the request says that it is among them, which it must
+     * @param knowsRenew whether the request version supports renewals
+     * @param saysRenew whether the request sets the flag that renewals require
      */
     AcknowledgementBatches(boolean knowsRenew, boolean saysRenew) {
         this.knowsRenew = knowsRenew;
@@ -73,7 +76,7 @@ final class AcknowledgementBatches {
         }
     }
 
-    /** All of them, or what is wrong with one. */
+    /** Returns all acknowledgements, or the error of an invalid one. */
     Outcome<List<Acknowledgement>> all() {
         return wrong.isEmpty() ? Outcome.done(List.copyOf(said)) : Outcome.refused(Reason.INVALID_REQUEST, wrong);
     }

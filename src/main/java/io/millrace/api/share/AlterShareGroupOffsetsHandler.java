@@ -23,7 +23,7 @@ import org.apache.kafka.common.message.AlterShareGroupOffsetsResponseData;
 import org.apache.kafka.common.message.AlterShareGroupOffsetsResponseData.AlterShareGroupOffsetsResponsePartition;
 import org.apache.kafka.common.message.AlterShareGroupOffsetsResponseData.AlterShareGroupOffsetsResponseTopic;
 
-/** AlterShareGroupOffsets (key 91), version 0 (KIP-932), for groups without members; a group that is not there is made. */
+/** AlterShareGroupOffsets (key 91), version 0 (KIP-932), for empty groups. Creates the group if it does not exist. */
 final class AlterShareGroupOffsetsHandler
         implements ApiHandler<AlterShareGroupOffsetsRequestData, AlterShareGroupOffsetsResponseData> {
     private static final Refusal NOT_ALLOWED =

@@ -86,7 +86,7 @@ final class DescribeShareGroupOffsetsHandler
                         .toList());
     }
 
-    /** As with Kafka, a group that does not exist is nowhere. */
+    /** As in Kafka, a group that does not exist has no offsets. */
     private static DescribeShareGroupOffsetsResponseGroup refused(String groupId, Refusal refusal) {
         if (refusal.reason() == Refusal.Reason.GROUP_ID_NOT_FOUND) {
             return answer(groupId, List.of(), List.of());

@@ -28,7 +28,7 @@ import org.apache.kafka.common.message.ShareAcknowledgeResponseData.PartitionDat
 import org.apache.kafka.common.message.ShareAcknowledgeResponseData.ShareAcknowledgeTopicResponse;
 import org.apache.kafka.common.protocol.Errors;
 
-/** ShareAcknowledge (key 79), versions 1-2 (KIP-932): says what became of records; v2 renews locks (KIP-1222). */
+/** ShareAcknowledge (key 79), versions 1-2 (KIP-932): acknowledges records; v2 renews locks (KIP-1222). */
 final class ShareAcknowledgeHandler implements ApiHandler<ShareAcknowledgeRequestData, ShareAcknowledgeResponseData> {
     private static final int RENEW_SINCE = 2;
 

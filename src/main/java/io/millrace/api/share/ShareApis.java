@@ -23,14 +23,14 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.jspecify.annotations.Nullable;
 
-/** The part of the API table that is about share groups. What only Kafka's brokers say to each other (83-87) is not in it. */
+/** Registers the share group APIs, except Kafka's inter-broker ones (keys 83-87). */
 public final class ShareApis {
     private ShareApis() {}
 
     /**
-     * Adds the handlers of share groups.
+     * Adds the share group handlers.
      *
-     * @param maxBytes most that one answer may have
+     * @param maxBytes the maximum size of one response
      */
     public static void addTo(
             ApiTable.Builder apis,
@@ -81,8 +81,8 @@ public final class ShareApis {
     }
 
     /**
-     * The group alone; a handler complains where it is missing. The host of the partitions asks for the topics, since a session has more than
-     * its requests name.
+     * Authorizes only the group; the handler rejects a missing group ID. Topics are authorized where the partitions are
+     * served, because a session holds more topics than its requests name.
      */
     private static <Q extends ApiMessage> Need<Q> ofGroup(Function<Q, @Nullable String> groupId) {
         return (context, request) -> {

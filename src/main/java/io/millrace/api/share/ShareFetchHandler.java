@@ -35,8 +35,9 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 
 /**
- * ShareFetch (key 78), versions 1-2 (KIP-932): acknowledges records and gets new ones; v2 can ask for an exact number (KIP-1206) and renews
- * locks (KIP-1222). Differs from Kafka: an answer is not held back for {@code MinBytes} once there is something.
+ * ShareFetch (key 78), versions 1-2 (KIP-932): acknowledges records and acquires new ones; v2 can request an exact
+ * record count (KIP-1206) and renews locks (KIP-1222). Differs from Kafka: once there is any data, the response does
+ * not wait for {@code MinBytes}.
  */
 final class ShareFetchHandler implements ApiHandler<ShareFetchRequestData, ShareFetchResponseData> {
     private static final int RENEW_SINCE = 2;
@@ -46,7 +47,7 @@ final class ShareFetchHandler implements ApiHandler<ShareFetchRequestData, Share
     private final ClusterView cluster;
     private final int maxBytes;
 
-    /** @param maxBytes most that one answer may have: {@code fetch.max.bytes} */
+    /** @param maxBytes the maximum size of one response: {@code fetch.max.bytes} */
     ShareFetchHandler(ShareService shares, ClusterView cluster, int maxBytes) {
         this.shares = shares;
         this.cluster = cluster;
@@ -72,7 +73,7 @@ final class ShareFetchHandler implements ApiHandler<ShareFetchRequestData, Share
                         request.shareAcquireMode() == RECORD_LIMIT);
         Future<Outcome<ShareReply>> fetched = shares.fetch(command, wishes);
         if (command.sessionEpoch() == ShareRequest.INITIAL) {
-            // Said after the request, so that a session ends whose connection has ended before it began.
+            // Registered after the request, so that the session also ends if its connection closed before it began.
             context.whenClosed(List.of(command.groupId(), command.memberId()), () -> shares.left(command));
         }
         return fetched.map(outcome -> {
@@ -81,7 +82,7 @@ final class ShareFetchHandler implements ApiHandler<ShareFetchRequestData, Share
             }
             ShareReply reply = ((Outcome.Done<ShareReply>) outcome).value();
             malformed.putAll(reply.acknowledged());
-            // The first answer of a session names all that the consumer asked for, as in Kafka.
+            // A session's first response lists every requested partition, as in Kafka.
             List<SharePlace> named = command.sessionEpoch() == ShareRequest.INITIAL ? command.added() : List.of();
             return answer(context, reply, malformed, named);
         });

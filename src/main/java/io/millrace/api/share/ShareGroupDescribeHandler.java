@@ -26,7 +26,7 @@ import org.apache.kafka.common.message.ShareGroupDescribeResponseData.DescribedG
 import org.apache.kafka.common.message.ShareGroupDescribeResponseData.Member;
 import org.apache.kafka.common.protocol.Errors;
 
-/** ShareGroupDescribe (key 77), version 1 (KIP-932). Partitions of topics that were deleted meanwhile are left out. */
+/** ShareGroupDescribe (key 77), version 1 (KIP-932). Partitions of deleted topics are omitted. */
 final class ShareGroupDescribeHandler
         implements ApiHandler<ShareGroupDescribeRequestData, ShareGroupDescribeResponseData> {
     private static final Refusal NO_GROUP_ID =
@@ -70,7 +70,7 @@ final class ShareGroupDescribeHandler
                         : failed(groupId, ((Outcome.Refused<ShareGroupDescribe.Reply>) outcome).refusal()));
     }
 
-    /** A group whose members have topics that the caller may not see is not shown at all. */
+    /** Hides the whole group if its members have topics that the caller may not describe. */
     private static DescribedGroup visible(RequestContext context, DescribedGroup group) {
         boolean seen = group.members().stream()
                 .flatMap(member -> member.assignment().topicPartitions().stream())

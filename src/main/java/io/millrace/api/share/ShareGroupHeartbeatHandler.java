@@ -17,8 +17,8 @@ import org.apache.kafka.common.message.ShareGroupHeartbeatResponseData.Assignmen
 import org.apache.kafka.common.message.ShareGroupHeartbeatResponseData.TopicPartitions;
 
 /**
- * ShareGroupHeartbeat (key 76), version 1 (KIP-932). Differs from Kafka: a member without partitions is told to come back after 100 ms, so
- * that it has its first records at once instead of after 5 seconds.
+ * ShareGroupHeartbeat (key 76), version 1 (KIP-932). Differs from Kafka: a member without partitions gets a heartbeat
+ * interval of 100 ms, so that it receives its first records immediately instead of after 5 seconds.
  */
 final class ShareGroupHeartbeatHandler
         implements ApiHandler<ShareGroupHeartbeatRequestData, ShareGroupHeartbeatResponseData> {

@@ -1,6 +1,6 @@
 /**
- * Handlers about share groups (KIP-932): membership, records and their acknowledgement, positions. May use {@code share}, {@code service}
- * and what {@code api} uses.
+ * Handlers for share groups (KIP-932): membership, fetching, acknowledgements and offsets. May use {@code share},
+ * {@code service} and what {@code api} uses.
  */
 @NullMarked
 package io.millrace.api.share;

@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Creates the topics that belong to a Streams application, by the rights of whoever runs it. Thread-safe: it has no state. */
+/** Creates a Streams application's internal topics with the caller's permissions. Stateless and thread-safe. */
 final class ApplicationTopics {
     private static final int MOST_NAMED = 3;
 
@@ -28,7 +28,7 @@ final class ApplicationTopics {
         this.topics = topics;
     }
 
-    /** Creates them all, or returns why not, as the rest of a sentence that names them. */
+    /** Creates the topics, or returns the error as a fragment to append to a message that names them. */
     Future<Optional<String>> create(RequestContext context, List<InternalTopic> missing) {
         List<String> forbidden = context.access().allowsOnCluster(CREATE)
                 ? List.of()
@@ -61,7 +61,7 @@ final class ApplicationTopics {
                         .toList());
     }
 
-    /** Another member may have been faster. */
+    /** Another member may have created them first. */
     private static Optional<String> complaint(List<InternalTopic> missing, List<Outcome<TopicRegistration>> outcomes) {
         List<String> failed = new ArrayList<>();
         for (int index = 0; index < missing.size(); index++) {

@@ -12,16 +12,16 @@ import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /**
- * The part of the API table that is about streams groups. Their topologies are known by what members say of them, so that there is no
- * request for longer descriptions (93), which Kafka asks for only where a plugin keeps them.
+ * Registers the streams group APIs. Topologies are known only from what members report, so the API for full topology
+ * descriptions (key 93) is not served; Kafka requests those only if a plugin stores them.
  */
 public final class StreamsApis {
     private StreamsApis() {}
 
     /**
-     * Adds the handlers of streams groups.
+     * Adds the streams group handlers.
      *
-     * @param known whether every node that may coordinate a group knows this kind
+     * @param known whether every broker that may coordinate a group supports streams groups
      */
     public static void addTo(ApiTable.Builder apis, GroupService groups, TopicService topics, BooleanSupplier known) {
         apis.addWhile(

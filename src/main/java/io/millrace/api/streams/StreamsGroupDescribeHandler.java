@@ -39,8 +39,8 @@ import org.apache.kafka.common.message.StreamsGroupDescribeResponseData.Topology
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * StreamsGroupDescribe (key 89), versions 0-1 (KIP-1071): v1 names the assignor, and asks for the long description of a topology, of
- * which it is told that there is none.
+ * StreamsGroupDescribe (key 89), versions 0-1 (KIP-1071): v1 returns the assignor and can request the full topology
+ * description, which is always reported as absent.
  */
 final class StreamsGroupDescribeHandler
         implements ApiHandler<StreamsGroupDescribeRequestData, StreamsGroupDescribeResponseData> {
@@ -85,7 +85,7 @@ final class StreamsGroupDescribeHandler
                         : failed(groupId, ((Outcome.Refused<StreamsGroupDescribe.Reply>) outcome).refusal()));
     }
 
-    /** A group with topics that the caller may not see is not shown at all. */
+    /** Hides the whole group if it has topics that the caller may not describe. */
     private static DescribedGroup visible(RequestContext context, StreamsGroupDescribe.Reply group) {
         boolean seen = group.topology().stream()
                 .flatMap(topology -> topics(topology))

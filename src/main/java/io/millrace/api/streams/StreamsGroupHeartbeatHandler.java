@@ -24,15 +24,15 @@ import org.apache.kafka.common.message.StreamsGroupHeartbeatResponseData;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * StreamsGroupHeartbeat (key 88), versions 0-1 (KIP-1071): v1 may be told that client tags are missing.
+ * StreamsGroupHeartbeat (key 88), versions 0-1 (KIP-1071): v1 can report missing client tags.
  *
- * <p>Differs from Kafka: topics of the application are there when the first answer is given, and who waits for others is told to come
- * back after 100 ms, so that an application runs within a second instead of after two heartbeats. While nobody is in a group, its
- * application may have another topology.
+ * <p>Differs from Kafka: the application's internal topics are created before the first response, and a member that is
+ * waiting for others gets a heartbeat interval of 100 ms, so that an application starts within a second instead of
+ * after two heartbeats. The topology may change while the group is empty.
  */
 final class StreamsGroupHeartbeatHandler
         implements ApiHandler<StreamsGroupHeartbeatRequestData, StreamsGroupHeartbeatResponseData> {
-    /** When a member comes again whose topics were created, and are not known to this node yet. */
+    /** The heartbeat interval of a member whose topics were created but are not yet known to this broker. */
     private static final int SOON_MS = 100;
 
     private final GroupService groups;
@@ -59,7 +59,7 @@ final class StreamsGroupHeartbeatHandler
                         : Future.succeededFuture(answer(context, outcome, "")));
     }
 
-    /** Creates what is missing before the coordinator does anything, so that the application has one epoch less. */
+    /** Creates missing topics before the coordinator acts, which saves the application one epoch. */
     private Future<StreamsGroupHeartbeatResponseData> withTopics(
             RequestContext context, StreamsGroupHeartbeat command, Reply reply) {
         return topics.create(context, reply.missingTopics())

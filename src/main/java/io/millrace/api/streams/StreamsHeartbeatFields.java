@@ -34,7 +34,7 @@ import org.apache.kafka.common.message.StreamsGroupHeartbeatResponseData.TaskIds
 import org.apache.kafka.common.message.StreamsGroupHeartbeatResponseData.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
-/** The fields of StreamsGroupHeartbeat, between Kafka's messages and ours. Stateless. */
+/** Converts StreamsGroupHeartbeat fields between Kafka's messages and the internal types. Stateless. */
 final class StreamsHeartbeatFields {
     private static final int KNOWS_OF_TAGS_SINCE = 1;
 
@@ -124,9 +124,9 @@ final class StreamsHeartbeatFields {
     }
 
     /**
-     * The answer.
+     * Builds the response.
      *
-     * @param aboutTopics behind what is said of missing topics
+     * @param aboutTopics text appended to the status detail about missing topics
      */
     static StreamsGroupHeartbeatResponseData response(
             StreamsGroupHeartbeat.Reply reply, short version, String aboutTopics) {
@@ -179,7 +179,7 @@ final class StreamsHeartbeatFields {
                 .toList();
     }
 
-    /** Partitions of tasks, by the part of the topology. */
+    /** Groups the partitions of tasks by subtopology. */
     static SortedMap<String, List<Integer>> byPart(Collection<TaskId> tasks) {
         SortedMap<String, List<Integer>> parts = new TreeMap<>();
         tasks.forEach(task -> parts.computeIfAbsent(task.subtopology(), unused -> new ArrayList<>())

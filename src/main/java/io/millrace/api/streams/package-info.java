@@ -1,4 +1,4 @@
-/** Handlers about streams groups (KIP-1071): membership, and what there is to see of them. */
+/** Handlers for streams groups (KIP-1071): heartbeat and describe. */
 @NullMarked
 package io.millrace.api.streams;
 

@@ -13,8 +13,8 @@ import org.apache.kafka.common.message.GetTelemetrySubscriptionsResponseData;
 import org.apache.kafka.common.record.internal.CompressionType;
 
 /**
- * GetTelemetrySubscriptions (key 71), version 0 (KIP-714): which figures a client is asked for, by its name, address and software. Without a
- * subscription that means it, that is none.
+ * GetTelemetrySubscriptions (key 71), version 0 (KIP-714): returns the metrics that a client should push, matched by
+ * its name, address and software. None if no subscription matches.
  */
 final class GetTelemetrySubscriptionsHandler
         implements ApiHandler<GetTelemetrySubscriptionsRequestData, GetTelemetrySubscriptionsResponseData> {

@@ -16,14 +16,14 @@ import org.apache.kafka.shaded.io.opentelemetry.proto.metrics.v1.Metric;
 import org.apache.kafka.shaded.io.opentelemetry.proto.metrics.v1.MetricsData;
 import org.apache.kafka.shaded.io.opentelemetry.proto.metrics.v1.NumberDataPoint;
 
-/** Reads the figures that a client sends as OpenTelemetry's messages, compressed or not. Stateless. */
+/** Decodes a client's OpenTelemetry metrics, compressed or not. Stateless. */
 final class OtlpFigures {
-    /** What a message may become when it is unpacked. */
+    /** The maximum decompressed size of a message. */
     private static final int MOST_BYTES = 2 << 20;
 
     private OtlpFigures() {}
 
-    /** @throws IOException when it is not what it says, or too large */
+    /** @throws IOException if the payload is malformed or too large */
     static List<Figure> read(ByteBuffer sent, byte compression) throws IOException {
         byte[] bytes;
         try (InputStream unpacked = Compression.of(CompressionType.forId(compression))

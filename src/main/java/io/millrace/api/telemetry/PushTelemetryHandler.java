@@ -19,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * PushTelemetry (key 72), version 0 (KIP-714): figures of a client, which take the place of those it sent before. Unlike Kafka, a client
- * that sends them too often is not refused: it costs one entry all the same.
+ * PushTelemetry (key 72), version 0 (KIP-714): stores a client's metrics, replacing its previous ones. Differs from
+ * Kafka: a client that pushes too often is not rejected, because it still occupies only one entry.
  */
 final class PushTelemetryHandler implements ApiHandler<PushTelemetryRequestData, PushTelemetryResponseData> {
     private static final Logger log = LoggerFactory.getLogger(PushTelemetryHandler.class);
@@ -52,7 +52,7 @@ final class PushTelemetryHandler implements ApiHandler<PushTelemetryRequestData,
             figures.forget(instance);
             return answer(Errors.NONE);
         }
-        ByteBuffer sent = copy(request.metrics()); // The request's memory is given back when it is answered.
+        ByteBuffer sent = copy(request.metrics()); // The request's buffer is released when the response is sent.
         String clientId = context.clientId();
         String host = context.clientHost();
         return Vertx.currentContext()
@@ -63,12 +63,13 @@ final class PushTelemetryHandler implements ApiHandler<PushTelemetryRequestData,
                                 host,
                                 OtlpFigures.read(sent, request.compressionType()),
                                 wanted.intervalMs()),
-                        true) // One at a time for each event loop: decoding takes many times the size of the request.
+                        true) // One at a time per event loop, because decoding takes many times the request's size in
+                              // memory.
                 .map(taken -> taken ? new PushTelemetryResponseData() : dropped(context))
                 .recover(failure -> refuse(context, failure));
     }
 
-    /** No error is returned, because clients stop sending metrics for good after one. */
+    /** No error is returned, because clients permanently stop sending metrics after one. */
     private PushTelemetryResponseData dropped(RequestContext context) {
         if (!warned.getAndSet(true)) {
             log.warn(

@@ -12,7 +12,7 @@ import java.util.random.RandomGenerator;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.ApiKeys;
 
-/** The part of the API table that is about figures of clients. */
+/** Registers the client telemetry APIs. */
 public final class TelemetryApis {
     private TelemetryApis() {}
 
@@ -27,7 +27,7 @@ public final class TelemetryApis {
                 .add(ApiKeys.PUSH_TELEMETRY, 0, 0, Need.nothing(), new PushTelemetryHandler(cluster, figures));
     }
 
-    /** What the client that sent a request is asked for now. */
+    /** Returns the current subscription of the client that sent a request. */
     static WantedFigures wanted(ClusterView cluster, RequestContext context, Uuid instance) {
         Map<String, Map<String, String>> subscriptions =
                 cluster.image().dynamicConfigs().clientMetrics();

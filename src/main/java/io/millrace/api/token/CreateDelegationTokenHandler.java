@@ -14,16 +14,17 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 
 /**
- * CreateDelegationToken (key 38), versions 1-3 (KIP-48): v2 is flexible, v3 makes tokens for others and names who made them (KIP-373).
+ * CreateDelegationToken (key 38), versions 1-3 (KIP-48): v2 is flexible, v3 creates tokens for other users and returns
+ * the requester (KIP-373).
  *
- * <p>Who has logged in with a token cannot make tokens: they would never end. Differs from Kafka: a token must be for a user; Kafka makes
- * others, with which nobody can log in.
+ * <p>A client that authenticated with a token cannot create tokens, or its access would never expire. Differs from
+ * Kafka: the owner must be a user principal; Kafka also creates other tokens, which cannot be used to authenticate.
  */
 final class CreateDelegationTokenHandler
         implements ApiHandler<CreateDelegationTokenRequestData, CreateDelegationTokenResponseData> {
     private static final long NO_TIME = -1;
 
-    /** The first version that says who asked for a token. */
+    /** The first version that includes the token's requester. */
     static final short FIRST_WITH_REQUESTER = 3;
 
     private final TokenService tokens;

@@ -20,8 +20,9 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 
 /**
- * DescribeDelegationToken (key 41), versions 1-3 (KIP-48): v2 is flexible, v3 names who made a token (KIP-373). Without owners all tokens
- * are wanted; an empty list of them wants none. Everybody sees the own ones, and those that it may renew; others need a right.
+ * DescribeDelegationToken (key 41), versions 1-3 (KIP-48): v2 is flexible, v3 returns the requester (KIP-373). A null
+ * owner list selects all tokens, and an empty list none. Callers see their own tokens and those they may renew; other
+ * tokens require a permission.
  */
 final class DescribeDelegationTokenHandler
         implements ApiHandler<DescribeDelegationTokenRequestData, DescribeDelegationTokenResponseData> {

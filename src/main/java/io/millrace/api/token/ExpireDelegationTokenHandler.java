@@ -10,7 +10,10 @@ import org.apache.kafka.common.message.ExpireDelegationTokenRequestData;
 import org.apache.kafka.common.message.ExpireDelegationTokenResponseData;
 import org.apache.kafka.common.protocol.Errors;
 
-/** ExpireDelegationToken (key 40), versions 1 and 2 (KIP-48): v2 is flexible. A time below 0 ends the token at once. */
+/**
+ * ExpireDelegationToken (key 40), versions 1 and 2 (KIP-48): v2 is flexible. A negative period expires the token
+ * immediately.
+ */
 final class ExpireDelegationTokenHandler
         implements ApiHandler<ExpireDelegationTokenRequestData, ExpireDelegationTokenResponseData> {
     private static final long NO_TIME = -1;

@@ -2,7 +2,7 @@ package io.millrace.api.token;
 
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 
-/** Principals as requests have them, in two parts, and as they are here. Stateless. */
+/** Converts principals between the wire format (type and name) and the internal one. Stateless. */
 final class Principals {
     private Principals() {}
 
@@ -10,7 +10,7 @@ final class Principals {
         return type + ":" + name;
     }
 
-    /** Whether somebody can log in under it. */
+    /** Returns whether a client can authenticate as this principal. */
     static boolean isUser(String principal) {
         return principal.startsWith(KafkaPrincipal.USER_TYPE + ":");
     }

@@ -12,7 +12,7 @@ import java.util.Optional;
 import org.apache.kafka.common.message.CreateDelegationTokenRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 
-/** The part of the API table that is about delegation tokens. */
+/** Registers the delegation token APIs. */
 public final class TokenApis {
     private TokenApis() {}
 
@@ -28,12 +28,12 @@ public final class TokenApis {
                         new DescribeDelegationTokenHandler(tokens));
     }
 
-    /** Everybody makes the own ones, and needs a right for those of others. */
+    /** Any user may create its own tokens; tokens for other users require a permission. */
     private static Optional<AccessRefused> mayCreate(RequestContext context, CreateDelegationTokenRequestData request) {
         String name = request.ownerPrincipalName();
         String owner = Principals.join(request.ownerPrincipalType(), name);
         boolean own = name == null || name.isEmpty() || owner.equals(context.principal());
-        return own || !context.provedItself() // To whom the handler says that a login is needed.
+        return own || !context.provedItself() // The handler tells such a caller that authentication is required.
                 ? Optional.empty()
                 : context.missing(CREATE_TOKENS, USER, owner);
     }

@@ -1,6 +1,4 @@
-/**
- * Handlers about delegation tokens.
- */
+/** Handlers for delegation tokens. */
 @NullMarked
 package io.millrace.api.token;
 

@@ -26,8 +26,8 @@ import org.apache.kafka.common.message.CreatePartitionsResponseData.CreatePartit
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * CreatePartitions (key 37), versions 0-3, which differ in encoding only (KIP-195). Partitions are answered when they can
- * be produced to. No known difference from Kafka.
+ * CreatePartitions (key 37), versions 0-3, which differ in encoding only (KIP-195). Responds when the new partitions
+ * can be produced to. No known difference from Kafka.
  */
 final class CreatePartitionsHandler implements ApiHandler<CreatePartitionsRequestData, CreatePartitionsResponseData> {
     private final TopicService topics;

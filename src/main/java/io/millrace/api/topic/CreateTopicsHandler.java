@@ -35,10 +35,10 @@ import org.apache.kafka.common.message.CreateTopicsResponseData.CreatableTopicRe
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * CreateTopics (key 19), versions 2-7: v5 answers counts and configs (KIP-525) and takes -1 for default counts (KIP-464),
- * v7 answers topic ids. A topic is answered when it can be produced to. The timeout is not needed: nothing is waited for.
+ * CreateTopics (key 19), versions 2-7: v5 returns counts and configs (KIP-525) and accepts -1 for default counts
+ * (KIP-464), v7 returns topic IDs. Responds when the topics can be produced to. The request's timeout is not used.
  *
- * <p>Deviation from Kafka: of two names in one request that collide in '.' and '_' the second is refused.
+ * <p>Differs from Kafka: if two names in one request collide in '.' and '_', the second is rejected.
  */
 final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequestData, CreateTopicsResponseData> {
     private final TopicService topics;
@@ -99,7 +99,7 @@ final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequestData, C
                         topic.name(), ErrorCodes.of(MutationQuota.USED_UP.reason()), MutationQuota.USED_UP.message()));
     }
 
-    /** What is wrong with a request already as it stands. */
+    /** Returns the error that is evident from the request alone, if any. */
     private static Optional<CreatableTopicResult> complaint(CreatableTopic topic) {
         if (topic.name().equals(Topic.CLUSTER_METADATA_TOPIC_NAME)) {
             return Optional.of(failed(
@@ -126,7 +126,7 @@ final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequestData, C
         return new CreateTopic(topic.name(), topic.numPartitions(), topic.replicationFactor(), assignments, configs);
     }
 
-    /** Who may not see the configs of a topic is not told those of the new one. */
+    /** Omits the new topic's configs if the caller may not describe them. */
     private CreatableTopicResult result(RequestContext context, String name, Outcome<TopicRegistration> outcome) {
         if (outcome instanceof Outcome.Refused<TopicRegistration> refused) {
             Refusal refusal = refused.refusal();

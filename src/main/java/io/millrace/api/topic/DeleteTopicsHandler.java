@@ -33,8 +33,9 @@ import org.apache.kafka.common.message.DeleteTopicsResponseData.DeletableTopicRe
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * DeleteTopics (key 20), versions 1-6: v5 adds error messages, v6 topic ids instead of names. A topic is answered when its
- * partitions are closed. Difference from Kafka: a topic that is given by its name and by its id is refused under both, not once.
+ * DeleteTopics (key 20), versions 1-6: v5 adds error messages, v6 accepts topic IDs instead of names. Responds when the
+ * partitions are closed. Differs from Kafka: a topic that is given by both name and ID gets an error for each, not just
+ * one.
  */
 final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequestData, DeleteTopicsResponseData> {
     private static final int TOPIC_STATES_SINCE = 6;
@@ -105,7 +106,10 @@ final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequestData, D
         return Optional.of(new Refusal(Reason.INVALID_REQUEST, message));
     }
 
-    /** Why the caller gets no such topic to delete; who may see it hears whether it is there. */
+    /**
+     * Returns the reason why the topic cannot be deleted, if any. Its existence is revealed only to a caller that may
+     * describe it.
+     */
     private static Optional<Refusal> refusal(AskedTopics asked, DeleteTopicState wanted) {
         if (asked.context().access().allowsOnCluster(DELETE)) {
             return Optional.empty();

@@ -28,8 +28,8 @@ import org.apache.kafka.common.message.DescribeTopicPartitionsResponseData.Descr
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * DescribeTopicPartitions (key 75), version 0 (KIP-966): topics by name in pages, each page continuing at the cursor the
- * one before ended with. An empty list asks for all topics. No known difference from Kafka.
+ * DescribeTopicPartitions (key 75), version 0 (KIP-966): returns topics by name in pages, each starting at the previous
+ * page's cursor. An empty list requests all topics. No known difference from Kafka.
  */
 final class DescribeTopicPartitionsHandler
         implements ApiHandler<DescribeTopicPartitionsRequestData, DescribeTopicPartitionsResponseData> {
@@ -91,7 +91,7 @@ final class DescribeTopicPartitionsHandler
         return response;
     }
 
-    /** The topics of this page and those behind it, in order of their names. */
+    /** Returns the topics of this page and later pages, sorted by name. */
     private static List<String> names(AskedTopics asked, DescribeTopicPartitionsRequestData request) {
         Stream<String> names = request.topics().isEmpty()
                 ? asked.image().topicsByName().keySet().stream()

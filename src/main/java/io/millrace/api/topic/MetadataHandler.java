@@ -44,13 +44,13 @@ import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Metadata (key 3), versions 0-13: v0 takes an empty list for all topics, later versions null; v1 adds rack, controller
- * and internal topics, v4 the wish not to create topics, v5 offline replicas, v7 leader epochs, v8 authorized operations,
- * v10 topic ids in answers (KIP-516), v12 in requests, v13 an error for the whole answer.
+ * Metadata (key 3), versions 0-13: all topics are requested with an empty list in v0 and with null later; v1 adds the
+ * rack, controller and internal flag, v4 an opt-out from auto-creation, v5 offline replicas, v7 leader epochs, v8
+ * authorized operations, v10 topic IDs in responses (KIP-516), v12 in requests, v13 a top-level error.
  *
- * <p>A topic that is created because of a request is unknown in the answer to it, as in Kafka, so that a client that looks
- * whether its topic is gone hears that it is. Unlike there it exists by then: the next request finds it. Also unlike there, the id of a topic
- * that the caller may not see is unknown.
+ * <p>As in Kafka, an auto-created topic is reported as unknown in the response that triggers its creation, so that a
+ * client that checks whether its topic was deleted sees that it was. Differs from Kafka: the topic exists by then, so
+ * the next request finds it, and the ID of a topic that the caller may not describe is reported as unknown.
  */
 final class MetadataHandler implements ApiHandler<MetadataRequestData, MetadataResponseData> {
     private static final int CREATION_IS_A_WISH_SINCE = 4;
@@ -78,7 +78,7 @@ final class MetadataHandler implements ApiHandler<MetadataRequestData, MetadataR
             response.setTopics(
                     new MetadataResponseTopicCollection(request.topics().size()));
             for (MetadataRequestTopic topic : request.topics()) {
-                String name = topic.name() == null ? "" : topic.name(); // Old versions cannot say null.
+                String name = topic.name() == null ? "" : topic.name(); // Old versions cannot encode a null name.
                 response.topics().add(failed(name, topic.topicId(), Errors.INVALID_REQUEST));
             }
             return Future.succeededFuture(response);
@@ -107,9 +107,9 @@ final class MetadataHandler implements ApiHandler<MetadataRequestData, MetadataR
     }
 
     /**
-     * The topics to create because somebody asked for them; none unless both sides want that.
+     * Returns the topics to auto-create; none unless both the client and the broker allow it.
      *
-     * @param errors takes the names that the caller may not make
+     * @param errors collects the names that the caller may not create
      */
     private List<CreateTopic> missing(RequestContext context, MetadataRequestData request, Map<String, Errors> errors) {
         boolean wished = context.apiVersion() < CREATION_IS_A_WISH_SINCE || request.allowAutoTopicCreation();
@@ -138,7 +138,7 @@ final class MetadataHandler implements ApiHandler<MetadataRequestData, MetadataR
         return missing;
     }
 
-    /** What to answer for topics that did not exist; one that somebody else created meanwhile is not among them. */
+    /** Collects the errors for topics that did not exist, except those that another request created meanwhile. */
     private static void addUnknownYet(
             List<CreateTopic> wanted, List<Outcome<TopicRegistration>> outcomes, Map<String, Errors> unknown) {
         for (int index = 0; index < wanted.size(); index++) {
@@ -165,10 +165,9 @@ final class MetadataHandler implements ApiHandler<MetadataRequestData, MetadataR
             }
             return response;
         }
-        // Some clients name a topic twice, and count what they get. Where there is an id, a name beside it says
-        // nothing.
+        // Some clients repeat a topic and count the results. If an ID is given, the name is ignored.
         Set<Object> answered = new HashSet<>();
-        response.setTopics(new MetadataResponseTopicCollection(request.topics().size())); // It grows slowly.
+        response.setTopics(new MetadataResponseTopicCollection(request.topics().size())); // Resizing is slow.
         for (MetadataRequestTopic topic : request.topics()) {
             boolean byId = !topic.topicId().equals(Uuid.ZERO_UUID);
             if (answered.add(byId ? topic.topicId() : topic.name())) {
@@ -197,7 +196,7 @@ final class MetadataHandler implements ApiHandler<MetadataRequestData, MetadataR
                 .setTopicAuthorizedOperations(operations(asked.context(), name, operations));
     }
 
-    /** Also what is not there has operations that are allowed, in case it is to be created. */
+    /** A topic that does not exist also has authorized operations, in case it is to be created. */
     private static int operations(RequestContext context, String topic, boolean asked) {
         return asked ? AuthorizedOperations.of(context.access(), TOPIC, topic) : AuthorizedOperations.NOT_ASKED;
     }

@@ -6,9 +6,9 @@ import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopi
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parts of answers about topics that are not there for who asks. Kafka's classes keep such parts in a hash table by the name of the topic;
- * many without one, or with names that were made up for it, would be at the same place there, and a request with some thousands of them would
- * hold its event loop for minutes. Stateless.
+ * Builds response entries for topics that are unknown to the caller. Kafka's classes keep these entries in a hash table
+ * keyed by topic name. Entries with no name, or with crafted names, would collide, and a request with a few thousand of
+ * them would block its event loop for minutes. Stateless.
  */
 final class MissingAnswers {
     private MissingAnswers() {}

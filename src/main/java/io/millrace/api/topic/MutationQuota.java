@@ -9,15 +9,16 @@ import java.util.Optional;
 import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
 
 /**
- * Keeps back what handlers would create and delete when a client's quota of changes is used up (KIP-599). Clients that know no error for it
- * have their request done, and are told to wait. Asked only about topics that the client may change. Immutable.
+ * Enforces the controller mutation quota on creations and deletions (KIP-599). For clients that do not support the
+ * quota error, the request is executed and the client is throttled. Consulted only for topics that the client is
+ * authorized to change. Immutable.
  */
 final class MutationQuota {
     private static final short CREATE_TOPICS_SINCE = 6;
     private static final short DELETE_TOPICS_SINCE = 5;
     private static final short CREATE_PARTITIONS_SINCE = 3;
 
-    /** Why a topic stays as it is. */
+    /** The error for an exceeded quota. */
     static final Refusal USED_UP =
             new Refusal(Reason.THROTTLED, "The client has exceeded its controller_mutation_rate quota. Retry later.");
 
@@ -33,12 +34,12 @@ final class MutationQuota {
         return allows(context, CREATE_TOPICS_SINCE, partitions(topic));
     }
 
-    /** @param partitions that go with the topic; 0 where there is none */
+    /** @param partitions the topic's partition count; 0 if it does not exist */
     boolean allowsToDelete(RequestContext context, int partitions) {
         return allows(context, DELETE_TOPICS_SINCE, partitions);
     }
 
-    /** @param count how many partitions the topic is to have */
+    /** @param count the requested total number of partitions */
     boolean allowsToGrow(RequestContext context, String topic, int count) {
         Optional<Integer> there =
                 cluster.image().topic(topic).map(known -> known.partitions().size());

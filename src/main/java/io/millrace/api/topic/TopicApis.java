@@ -7,7 +7,7 @@ import io.millrace.service.metadata.ConfigService;
 import io.millrace.service.metadata.TopicService;
 import org.apache.kafka.common.protocol.ApiKeys;
 
-/** The part of the API table that is about topics and partitions. */
+/** Registers the APIs for topics and partitions. */
 public final class TopicApis {
     private TopicApis() {}
 

@@ -1,6 +1,4 @@
-/**
- * Handlers about topics and partitions.
- */
+/** Handlers for topics and partitions. */
 @NullMarked
 package io.millrace.api.topic;
 

@@ -10,9 +10,9 @@ import org.apache.kafka.common.message.AddOffsetsToTxnResponseData;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * AddOffsetsToTxn (key 25), versions 0-4: v2 names fenced producers, v3 is flexible, v4 knows transactions that are to be
- * aborted. Producers of transaction version 2 do not need it. No known difference from Kafka but for the moment that the answer
- * waits for the outcome of the transaction before.
+ * AddOffsetsToTxn (key 25), versions 0-4: v2 adds PRODUCER_FENCED, v3 is flexible, v4 adds TRANSACTION_ABORTABLE. Not
+ * needed with transaction version 2. The only known difference from Kafka is that the response waits briefly for the
+ * previous transaction to complete.
  */
 final class AddOffsetsToTxnHandler implements ApiHandler<AddOffsetsToTxnRequestData, AddOffsetsToTxnResponseData> {
     private static final int NAMES_FENCING_SINCE = 2;

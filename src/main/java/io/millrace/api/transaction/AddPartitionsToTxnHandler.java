@@ -26,11 +26,11 @@ import org.apache.kafka.common.message.AddPartitionsToTxnResponseData.AddPartiti
 import org.apache.kafka.common.message.AddPartitionsToTxnResponseData.AddPartitionsToTxnTopicResultCollection;
 
 /**
- * AddPartitionsToTxn (key 24), versions 0-5: v2 names fenced producers, v3 is flexible, v4 carries several transactions and may
- * only verify (KIP-890), v5 knows transactions that are to be aborted.
+ * AddPartitionsToTxn (key 24), versions 0-5: v2 adds PRODUCER_FENCED, v3 is flexible, v4 batches transactions and can
+ * be verify-only (KIP-890), v5 adds TRANSACTION_ABORTABLE.
  *
- * <p>Deviation from Kafka: while the outcome of the transaction before is being written, the answer waits a moment instead of
- * having the client ask again. Nodes of a cluster do not use this API among each other.
+ * <p>Differs from Kafka: while the previous transaction is completing, the response waits briefly instead of making the
+ * client retry. Brokers do not use this API between themselves.
  */
 final class AddPartitionsToTxnHandler
         implements ApiHandler<AddPartitionsToTxnRequestData, AddPartitionsToTxnResponseData> {
@@ -73,7 +73,7 @@ final class AddPartitionsToTxnHandler
         return transaction.topics().stream().allMatch(topic -> context.may(WRITE, TOPIC, topic.name()));
     }
 
-    /** One refused topic keeps all partitions out of the transaction. */
+    /** If one topic is rejected, no partition is added to the transaction. */
     private static Future<AddPartitionsToTxnTopicResultCollection> refuse(
             RequestContext context, AddPartitionsToTxnTransaction transaction) {
         List<TopicPartition> partitions = partitions(transaction.topics());
@@ -109,7 +109,10 @@ final class AddPartitionsToTxnHandler
         return transactions.add(command).map(refusals -> results(partitions, refusals, version));
     }
 
-    /** Each once: a partition that is named again is answered once, as by Kafka, and equal results would crowd in the answer. */
+    /**
+     * Deduplicates: a repeated partition gets one result, as in Kafka, and equal results would collide in the
+     * response's hash table.
+     */
     private static List<TopicPartition> partitions(AddPartitionsToTxnTopicCollection topics) {
         return topics.stream()
                 .flatMap(topic ->

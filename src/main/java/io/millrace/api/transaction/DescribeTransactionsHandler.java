@@ -19,7 +19,7 @@ import org.apache.kafka.common.message.DescribeTransactionsResponseData.TopicDat
 import org.apache.kafka.common.message.DescribeTransactionsResponseData.TransactionState;
 import org.apache.kafka.common.protocol.Errors;
 
-/** DescribeTransactions (key 65), version 0: how transactional ids stand. No known difference from Kafka. */
+/** DescribeTransactions (key 65), version 0: returns the state of transactional IDs. No known difference from Kafka. */
 final class DescribeTransactionsHandler
         implements ApiHandler<DescribeTransactionsRequestData, DescribeTransactionsResponseData> {
     private final TransactionService transactions;
@@ -53,7 +53,7 @@ final class DescribeTransactionsHandler
                         : answer.setErrorCode(ErrorCodes.of(outcome).code()));
     }
 
-    /** Topics that the caller may not see are left out. */
+    /** Omits topics that the caller may not describe. */
     private static TransactionState fill(RequestContext context, TransactionState answer, Transaction transaction) {
         for (TopicPartition partition : transaction.partitions()) {
             if (!context.may(DESCRIBE, TOPIC, partition.topic())) {

@@ -12,11 +12,11 @@ import org.apache.kafka.common.message.EndTxnResponseData;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * EndTxn (key 26), versions 0-5: v2 names fenced producers, v3 is flexible, v4 knows transactions that are to be aborted, v5
- * answers the identity for the next transaction, whose epoch is another one (KIP-890).
+ * EndTxn (key 26), versions 0-5: v2 adds PRODUCER_FENCED, v3 is flexible, v4 adds TRANSACTION_ABORTABLE, v5 returns the
+ * producer ID and bumped epoch for the next transaction (KIP-890).
  *
- * <p>Deviation from Kafka: a request that is sent again while the outcome is being written is answered like the first one, where
- * Kafka has the client ask again.
+ * <p>Differs from Kafka: a retry that arrives while the transaction is completing gets the same response as the
+ * original request, whereas Kafka makes the client retry again.
  */
 final class EndTxnHandler implements ApiHandler<EndTxnRequestData, EndTxnResponseData> {
     private static final int NAMES_FENCING_SINCE = 2;

@@ -6,14 +6,14 @@ import io.millrace.common.Refusal;
 import java.util.Optional;
 import org.apache.kafka.common.protocol.Errors;
 
-/** How a fenced producer is told so: older versions know only of an epoch that is not valid. Stateless. */
+/** Chooses the error for a fenced producer; older versions support only INVALID_PRODUCER_EPOCH. Stateless. */
 final class Fencing {
     private Fencing() {}
 
     /**
-     * The error code in this version of a request.
+     * Returns the error code for a request version.
      *
-     * @param namedSince first version that knows of fenced producers
+     * @param namedSince the first version that supports PRODUCER_FENCED
      */
     static short code(Errors error, short version, int namedSince) {
         return error == Errors.PRODUCER_FENCED && version < namedSince

@@ -13,12 +13,12 @@ import org.apache.kafka.common.message.InitProducerIdResponseData;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * InitProducerId (key 22), versions 0-5: the identity of a producer; v2 is flexible, v3 lets a producer show the one it has
- * (KIP-360), v4 names fenced producers, v5 knows transactions that are to be aborted (KIP-890). Kafka's v6, with transactions
- * of two phases (KIP-939), is not stable yet and not answered there either.
+ * InitProducerId (key 22), versions 0-5: assigns a producer ID and epoch; v2 is flexible, v3 lets a producer present
+ * its current ones (KIP-360), v4 adds PRODUCER_FENCED, v5 adds TRANSACTION_ABORTABLE (KIP-890). Version 6, for
+ * two-phase commit (KIP-939), is not yet stable, and Kafka does not serve it either.
  *
- * <p>Without a transactional id every call makes a new id with epoch 0. Deviation from Kafka: where a transaction of the producer
- * before has to be aborted, the answer waits for that a moment instead of having the client ask again.
+ * <p>Without a transactional ID, every request gets a new ID with epoch 0. Differs from Kafka: if the previous
+ * producer's transaction must be aborted, the response waits briefly for that instead of making the client retry.
  */
 final class InitProducerIdHandler implements ApiHandler<InitProducerIdRequestData, InitProducerIdResponseData> {
     private static final int NONE = -1;

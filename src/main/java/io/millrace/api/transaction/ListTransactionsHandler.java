@@ -23,8 +23,9 @@ import org.apache.kafka.common.message.ListTransactionsResponseData;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * ListTransactions (key 66), versions 0-2: the transactional ids that this node coordinates; v1 filters by duration (KIP-994),
- * v2 by a pattern of ids (KIP-1152). A state that does not exist is named in the answer. No known difference from Kafka.
+ * ListTransactions (key 66), versions 0-2: lists the transactional IDs that this broker coordinates; v1 filters by
+ * duration (KIP-994), v2 by an ID pattern (KIP-1152). Unknown state filters are returned in the response. No known
+ * difference from Kafka.
  */
 final class ListTransactionsHandler implements ApiHandler<ListTransactionsRequestData, ListTransactionsResponseData> {
     private final TransactionService transactions;

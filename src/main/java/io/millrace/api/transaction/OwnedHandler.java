@@ -11,7 +11,7 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
-/** An API whose requests, when they are granted, tell which client has a transactional id. */
+/** Wraps a handler to record, after each successful request, which client owns the transactional ID. */
 final class OwnedHandler<Q extends ApiMessage, R extends ApiMessage> implements ApiHandler<Q, R> {
     private final ApiHandler<Q, R> handler;
     private final BiConsumer<String, Owner> owners;
@@ -19,10 +19,10 @@ final class OwnedHandler<Q extends ApiMessage, R extends ApiMessage> implements 
     private final ToIntFunction<R> errorOf;
 
     /**
-     * Around a handler.
+     * Wraps a handler.
      *
-     * @param owners told of each id and its client
-     * @param idOf the transactional id of a request; null or empty where it has none
+     * @param owners notified of each ID and its client
+     * @param idOf extracts a request's transactional ID; null or empty if it has none
      */
     OwnedHandler(
             ApiHandler<Q, R> handler,

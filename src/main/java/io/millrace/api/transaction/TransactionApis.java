@@ -29,14 +29,14 @@ import org.apache.kafka.common.message.InitProducerIdRequestData;
 import org.apache.kafka.common.message.InitProducerIdResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 
-/** The part of the API table that is about transactions. */
+/** Registers the transaction APIs. */
 public final class TransactionApis {
     private TransactionApis() {}
 
     /**
-     * Adds them.
+     * Adds the transaction handlers.
      *
-     * @param owners told which client has a transactional id
+     * @param owners notified of the client that owns a transactional ID
      */
     public static void addTo(
             ApiTable.Builder apis,
@@ -97,7 +97,7 @@ public final class TransactionApis {
                         : Optional.empty());
     }
 
-    /** Newer versions are for nodes only. */
+    /** Newer versions are for brokers only. */
     private static Optional<AccessRefused> mayAddPartitions(
             RequestContext context, AddPartitionsToTxnRequestData request) {
         return context.apiVersion() < AddPartitionsToTxnHandler.SEVERAL_SINCE

@@ -1,4 +1,4 @@
-/** Handlers about transactions and the identities of producers; see {@link io.millrace.api}. May depend on api and service. */
+/** Handlers for transactions and producer IDs; see {@link io.millrace.api}. May depend on api and service. */
 @NullMarked
 package io.millrace.api.transaction;
 

@@ -27,9 +27,9 @@ import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.InvalidPartitionsException;
 
 /**
- * The topics that {@code mirror back} writes to the cluster that they came from. Confined to its command.
+ * The topics that {@code mirror back} replicates to their original cluster. Confined to its command.
  *
- * @param selected which topics the user wants to go back
+ * @param selected the topics that the user selected
  */
 record BackTopics(Admin here, Admin there, Predicate<String> selected) {
     /**

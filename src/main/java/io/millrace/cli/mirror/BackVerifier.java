@@ -27,11 +27,11 @@ import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Runs the verification for {@code mirror back --finish}. The command works without a link, so both clusters are read with Kafka's clients,
- * and judged by the same {@link Comparisons} as a link. Confined to its command.
+ * Runs the verification for {@code mirror back --finish}. The command works without a link, so both clusters are read
+ * with Kafka's clients and checked with the same {@link Comparisons} as a link. Confined to its command.
  *
- * @param settingsHere client settings for this cluster
- * @param settingsThere client settings for the other one
+ * @param settingsHere the client config for this cluster
+ * @param settingsThere the client config for the other cluster
  */
 record BackVerifier(BackTopics topics, Map<String, Object> settingsHere, Map<String, Object> settingsThere) {
     /** Why it is too early to finish: records are still to be written, or a producer may still be running here. */

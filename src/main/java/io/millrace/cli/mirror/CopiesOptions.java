@@ -7,7 +7,7 @@ import java.util.Optional;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Which copies a command is about. Confined to its command. */
+/** Options that select the mirror topics of a command. Confined to its command. */
 final class CopiesOptions {
     @Parameters(arity = "0..*", paramLabel = "topic", description = "Topic names. * matches any characters.")
     private List<String> topics = new ArrayList<>();

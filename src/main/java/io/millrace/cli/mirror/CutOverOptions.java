@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** When a cut-over may happen. Confined to its command. */
+/** Options that control when a cut-over may happen. Confined to its command. */
 final class CutOverOptions {
     @Option(
             names = "--wait",

@@ -54,7 +54,10 @@ final class ForeignWrites {
         return now;
     }
 
-    /** How many offsets other producers may have taken before this one, which is after the last record that went back. */
+    /**
+     * Returns how many offsets other producers may have taken before this one, which is after the last record written
+     * back.
+     */
     long upTo(TopicPartition partition, long offset) {
         Written last = Objects.requireNonNull(written.get(partition));
         boolean expected = offset - last.end() <= (unmarked.contains(partition) ? 0 : 1);

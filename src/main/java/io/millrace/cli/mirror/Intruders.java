@@ -13,21 +13,22 @@ import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Looks for records that others wrote into a cluster between those that went back to it. Confined to one thread.
+ * Finds records that other producers wrote to a cluster among the records that were written back to it. Confined to one
+ * thread.
  *
  * @param here a consumer of the cluster that the records came from
- * @param there one of the cluster that they went back to
+ * @param there a consumer of the cluster that they were written back to
  */
 record Intruders(KafkaConsumer<byte[], byte[]> here, KafkaConsumer<byte[], byte[]> there) {
     private static final Duration POLL = Duration.ofMillis(500);
 
-    /** Offsets between which a log is looked at; the second one is behind the last. */
+    /** A range of offsets to scan; {@code to} is exclusive. */
     record Range(long from, long to) {}
 
     /**
-     * The offset of the first record there that is not here.
+     * Returns the offset of the first record in the other cluster that is not in this one.
      *
-     * @return empty also where either cluster has deleted some of them by now
+     * @return empty if there is none, or if either cluster has since deleted some of the records
      */
     Optional<Long> first(TopicPartition partition, Range ours, Range theirs) {
         try {

@@ -8,7 +8,7 @@ import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Optional;
 
-/** Links to other clusters, as a node tells of them over HTTP. Confined to its command. */
+/** A client for a broker's HTTP API for links. Confined to its command. */
 final class Links {
     private static final String PATH = "/admin/mirrors";
 
@@ -30,7 +30,7 @@ final class Links {
         return node.ask(PATH);
     }
 
-    /** One link by its name, or the only one there is. */
+    /** Returns the given link name, or the name of the only link. */
     String name(Optional<String> wanted) throws InterruptedException {
         List<String> names = all().stream().map(link -> link.getString("name")).toList();
         if (wanted.isPresent()) {
@@ -53,7 +53,7 @@ final class Links {
         return node.ask(PATH + "/" + NodeHttp.escaped(link));
     }
 
-    /** As {@link #one}, for who looks again and again: a node that is busy for a moment is asked again. */
+    /** Like {@link #one}, for polling: retries if the broker is temporarily busy. */
     JsonObject again(String link) throws InterruptedException {
         for (int left = PATIENT_ATTEMPTS; ; left--) {
             try {
@@ -87,7 +87,7 @@ final class Links {
         return node.post(PATH + "/" + NodeHttp.escaped(link) + "/verify", scope);
     }
 
-    /** Makes topics this cluster's own; rejected while the verification fails, unless the body has {@code now}. */
+    /** Promotes topics. Rejected while the verification fails, unless the body has {@code now}. */
     NodeHttp.Answer promote(String link, JsonObject body) throws InterruptedException {
         return node.send("POST", PATH + "/" + NodeHttp.escaped(link) + "/promote", body.encode());
     }

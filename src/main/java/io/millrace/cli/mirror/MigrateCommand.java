@@ -19,7 +19,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Leads a running Kafka over: copies everything while it is used, then takes its place. */
+/** Migrates a live Kafka cluster: mirrors everything while it is in use, then cuts over. */
 @Command(
         name = "migrate",
         description = {

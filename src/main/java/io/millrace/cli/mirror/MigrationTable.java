@@ -17,12 +17,12 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** Shows how a migration goes on until everything is here. Confined to its command. */
+/** Shows the progress of a migration until it has caught up. Confined to its command. */
 final class MigrationTable {
     private static final long LOOK_MS = 1_000;
     private static final long CAUGHT_UP_MS = 2_000;
     private static final int ROWS = 15;
-    /** Older looks say little of how quick it is now. */
+    /** The number of recent polls used for the rate; older ones say little about the current rate. */
     private static final int LOOKS = 10;
 
     private final Console console;
@@ -93,7 +93,7 @@ final class MigrationTable {
         shown = lines;
     }
 
-    /** Whether waiting brings no more: each partition has caught up, or has an error. */
+    /** Returns whether each partition has caught up or has an error, so that waiting is pointless. */
     private static boolean isSettled(JsonObject topic) {
         List<JsonObject> partitions = Links.objects(topic.getJsonArray("partitions"));
         Predicate<JsonObject> failed = partition -> partition.getString("trouble") != null;

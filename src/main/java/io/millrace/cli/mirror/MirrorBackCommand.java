@@ -33,7 +33,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code mirror back}: keeps the cluster that topics came from usable, after this one has taken over. */
+/**
+ * {@code mirror back}: replicates new records to the original cluster after a cut-over, so that failback stays
+ * possible.
+ */
 @Command(
         name = "back",
         description = {
@@ -164,7 +167,9 @@ final class MirrorBackCommand implements Callable<Integer> {
         return false;
     }
 
-    /** A cluster that is away for a while is waited for: this runs for as long as the other one stands. */
+    /**
+     * Retries while a cluster is temporarily unavailable, because this runs for as long as the other cluster is kept.
+     */
     private void keepWriting(BackVerifier verifier, Set<Check> skipped)
             throws ExecutionException, InterruptedException {
         boolean begun = false;

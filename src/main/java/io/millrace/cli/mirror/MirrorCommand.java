@@ -8,7 +8,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Group of the commands about mirrors. */
+/** The parent of the {@code mirror} subcommands. */
 @Command(
         name = "mirror",
         synopsisSubcommandLabel = "COMMAND",

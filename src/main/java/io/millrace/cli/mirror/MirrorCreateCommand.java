@@ -13,7 +13,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Begins to copy topics of another cluster. */
+/** Creates a link and starts mirroring topics from another cluster. */
 @Command(
         name = "create",
         description = {

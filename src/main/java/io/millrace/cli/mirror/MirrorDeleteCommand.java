@@ -16,7 +16,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Ends a link. */
+/** Deletes a link. */
 @Command(
         name = "delete",
         description = "Delete a link whose mirror topics are all promoted or deleted. Prompts for confirmation.")
@@ -42,7 +42,8 @@ final class MirrorDeleteCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException, IOException {
         Links links = new Links(options.node());
         JsonObject link = links.one(links.name(Optional.of(name)));
-        if (link.getLong("following") == 0) { // Otherwise it is refused, and there is nothing to ask.
+        if (link.getLong("following")
+                == 0) { // Otherwise the broker rejects the deletion, so there is nothing to confirm.
             List<String> plan = new ArrayList<>(MirrorDescribeCommand.troubles(link, "left_behind"));
             plan.add("The address and credentials of " + link.getString("source") + " will be deleted. "
                     + Wording.count(link.getLong("own"), "promoted topic") + " will be kept.");

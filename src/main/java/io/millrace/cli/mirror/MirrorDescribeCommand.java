@@ -17,7 +17,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Shows how far the copies of a link are, and what keeps them. */
+/** Shows the lag and errors of a link's mirror topics. */
 @Command(
         name = "describe",
         description = "Show the lag and errors of a link's topics, and what a failover would lose now.")
@@ -104,7 +104,7 @@ final class MirrorDescribeCommand implements Callable<Integer> {
         return link.getJsonArray(field).stream().map(String::valueOf).toList();
     }
 
-    /** Of a link, a topic or a partition. */
+    /** Formats the record lag of a link, topic or partition. */
     static String recordsBehind(JsonObject status) {
         long records = status.getLong("records_behind");
         if (status.getBoolean("lag_known", true)) {
@@ -113,7 +113,10 @@ final class MirrorDescribeCommand implements Callable<Integer> {
         return records == 0 ? "unknown" : "at least " + records;
     }
 
-    /** Of a link, a topic or a partition. Partitions without a report add nothing to the time, so 0 proves nothing while the lag is unknown. */
+    /**
+     * Formats the time lag of a link, topic or partition. Partitions without a report add nothing, so 0 proves nothing
+     * while the lag is unknown.
+     */
     static String timeBehind(JsonObject status) {
         long ms = status.getLong("ms_behind");
         return ms < 1_000 && !status.getBoolean("lag_known", true) ? "unknown" : Spans.behind(ms);
@@ -141,7 +144,7 @@ final class MirrorDescribeCommand implements Callable<Integer> {
                 .toList();
     }
 
-    /** In words what the other cluster has and this one has not, for a link or a topic. */
+    /** Describes the data that only the source has, for a link or a topic. */
     static String loss(JsonObject status) {
         long records = status.getLong("records_behind");
         long ms = status.getLong("ms_behind");
@@ -161,9 +164,9 @@ final class MirrorDescribeCommand implements Callable<Integer> {
     }
 
     /**
-     * What a failover would lose of one topic.
+     * Describes what a failover would lose of one topic.
      *
-     * @param link that it comes by, which knows why a topic does not come at all
+     * @param link the topic's link, which has the error for a topic that is not mirrored at all
      */
     static String loss(JsonObject link, JsonObject topic) {
         Stream<String> ofTopic = Links.objects(link.getJsonArray("troubles")).stream()
@@ -178,7 +181,7 @@ final class MirrorDescribeCommand implements Callable<Integer> {
                 .orElseGet(() -> loss(topic));
     }
 
-    /** What is wrong, each sentence once. */
+    /** Returns the distinct error messages. */
     static List<String> troubles(JsonObject link) {
         Stream<String> ofTopics =
                 Links.objects(link.getJsonArray("troubles")).stream().map(trouble -> trouble.getString("trouble"));

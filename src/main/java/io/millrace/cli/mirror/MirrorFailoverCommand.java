@@ -19,7 +19,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Makes copies this cluster's own with what they have. */
+/** Promotes mirror topics immediately, in their current state. */
 @Command(
         name = "failover",
         description = {

@@ -12,7 +12,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Makes copies this cluster's own when nothing is missing. */
+/** Promotes mirror topics once they have caught up. */
 @Command(
         name = "promote",
         description = {

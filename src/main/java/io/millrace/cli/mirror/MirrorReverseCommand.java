@@ -18,7 +18,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Makes this cluster's own topics copies of those at the side that took over. */
+/** Turns this cluster's topics into mirrors of the cluster that took over. */
 @Command(
         name = "reverse",
         description = {

@@ -5,7 +5,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Names in which {@code *} stands for any characters. Immutable. */
+/** Name patterns in which {@code *} matches any characters. Immutable. */
 final class NamePatterns {
     private final List<Pattern> patterns;
 

@@ -7,23 +7,26 @@ import java.util.TreeMap;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Which offsets of another cluster the same records have that were written back to it. Up to the cut-over they are the same; behind it they
- * differ by the ends of transactions. Owned by one thread; bounded for each partition.
+ * Translates local offsets to the offsets of the same records in the cluster that they were written back to. Offsets
+ * are equal up to the cut-over; after it, transaction markers shift them. Owned by one thread; bounded per partition.
  */
 final class OffsetsThere {
     private static final int KNOWN_MAX = 10_000;
-    /** Enough for any log, as each is twice as far from the end as the one before; together they are shorter than a position's text may be. */
+    /**
+     * Enough for any log, because each pair is twice as far from the end as the previous one. Together they fit in the
+     * metadata of a committed offset.
+     */
     private static final int MARKS_MAX = 40;
 
     private final Map<TopicPartition, Known> partitions = new HashMap<>();
 
-    /** Offsets here with those there, beside the last one that both have in common. */
+    /** The end of the range that both logs share, and the local-to-remote offset pairs after it. */
     private record Known(long sharedEnd, TreeMap<Long, Long> behind) {}
 
     /**
-     * Begins with how far records went back already.
+     * Starts from the progress of an earlier run.
      *
-     * @param marks what {@link #marks} said before, or just where both logs part
+     * @param marks an earlier result of {@link #marks}, or just the divergence offset
      */
     void begin(TopicPartition partition, String marks, long next, long nextThere) {
         String[] parts = marks.split(" ", -1);
@@ -36,15 +39,15 @@ final class OffsetsThere {
         partitions.put(partition, new Known(Long.parseLong(parts[0]), behind));
     }
 
-    /** Where both logs part, by what {@link #marks} said. */
+    /** Returns the divergence offset in a result of {@link #marks}. */
     static long sharedEnd(String marks) {
         return Long.parseLong(marks.split(" ", 2)[0]);
     }
 
-    /** Offsets that stand for the same place in both logs. */
+    /** A pair of corresponding offsets in the two logs. */
     record Mark(long here, long there) {}
 
-    /** The last place that {@link #marks} told of. */
+    /** Returns the last pair in a result of {@link #marks}. */
     static Mark last(String marks) {
         String[] parts = marks.split(" ", 3);
         if (parts.length < 2) {
@@ -54,7 +57,7 @@ final class OffsetsThere {
         return new Mark(Long.parseLong(offsets[0]), Long.parseLong(offsets[1]));
     }
 
-    /** What has to be known when this is begun anew: the end of what both have, and a few pairs of offsets, most of them near the end. */
+    /** Encodes the state needed for a restart: the divergence offset and a few offset pairs, mostly near the end. */
     String marks(TopicPartition partition) {
         Known known = partitions.get(partition);
         if (known == null) {
@@ -71,7 +74,7 @@ final class OffsetsThere {
         return text.toString();
     }
 
-    /** All records before {@code next} are before {@code nextThere}. */
+    /** Notes that all records before {@code next} are before {@code nextThere} in the other cluster. */
     void add(TopicPartition partition, long next, long nextThere) {
         Known known = partitions.get(partition);
         if (known != null) {
@@ -82,7 +85,7 @@ final class OffsetsThere {
         }
     }
 
-    /** Where a group goes on there that is at an offset here: never behind its next record, and before it by few. */
+    /** Translates a committed offset. The result never skips the group's next record and precedes it by only a few. */
     long of(TopicPartition partition, long offset) {
         Known known = partitions.get(partition);
         if (known == null || offset <= known.sharedEnd()) {

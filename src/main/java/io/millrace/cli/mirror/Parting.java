@@ -21,12 +21,12 @@ import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Finds where the logs of two clusters part: what is behind that here is missing there.
+ * Finds where the logs of two clusters diverge. Local records after that point are missing from the other cluster.
  *
  * @param here a consumer of this cluster with the partitions assigned
  * @param there the other cluster
- * @param readersHere make other consumers of this cluster
- * @param readersThere make consumers of the other one
+ * @param readersHere creates more consumers of this cluster
+ * @param readersThere creates consumers of the other cluster
  */
 record Parting(
         KafkaConsumer<byte[], byte[]> here,
@@ -34,8 +34,9 @@ record Parting(
         Supplier<KafkaConsumer<byte[], byte[]>> readersHere,
         Supplier<KafkaConsumer<byte[], byte[]>> readersThere) {
     /**
-     * Puts the consumer where records have to go back from on, and tells the offsets of that in both clusters. What an earlier way back noted
-     * counts only if it began where the logs part now: since another one, the topic may have come from there again.
+     * Seeks the consumer to the first record to write back, and reports that point's offsets in both clusters. An
+     * earlier run's progress is used only if it began at the current divergence offset; otherwise the topic may have
+     * been mirrored from the other cluster again since.
      */
     void seek(Set<TopicPartition> partitions, OffsetsThere offsets, ForeignWrites foreign)
             throws ExecutionException, InterruptedException {
@@ -44,7 +45,8 @@ record Parting(
                 .partitionsToOffsetAndMetadata()
                 .get();
         here.endOffsets(
-                partitions, WayBack.PATIENCE); // Finds the leaders: without their epochs nothing would be compared.
+                partitions,
+                WayBack.PATIENCE); // Discovers the leaders; without their epochs the consumer would skip validation.
         partitions.forEach(partition -> here.seek(partition, 0));
         Map<TopicPartition, ListOffsetsResultInfo> settled = ends(partitions, IsolationLevel.READ_COMMITTED);
         Set<TopicPartition> unclear = new HashSet<>();
@@ -78,10 +80,11 @@ record Parting(
     }
 
     /**
-     * Where the logs of a partition part, as a consumer hears it that names the leader epoch of its last record. One partition after the
-     * other: of several answers at a time the client drops all but one, and asks again only when the time for an answer is over.
+     * Finds a partition's divergence offset through the consumer's leader epoch validation. Partitions are checked
+     * sequentially, because the client drops all but one of several concurrent responses and retries only after the
+     * request timeout.
      *
-     * @param unclear gets a partition of which this cluster has deleted that part
+     * @param unclear collects the partitions for which this cluster has deleted that part of the log
      */
     private long shared(TopicPartition partition, ListOffsetsResultInfo end, Set<TopicPartition> unclear) {
         here.seek(partition, new OffsetAndMetadata(end.offset(), end.leaderEpoch(), ""));
@@ -97,7 +100,7 @@ record Parting(
         }
     }
 
-    /** What is behind the start of one cannot be read before it ends, and that can take for ever. */
+    /** Records after the start of an open transaction cannot be read until it ends, which may be never. */
     private static void refuseOpenTransaction(TopicPartition partition, ListOffsetsResultInfo settled, long end) {
         if (settled.offset() < end) {
             throw CommandFailure.failed(
@@ -107,7 +110,10 @@ record Parting(
         }
     }
 
-    /** Ends of transactions that were open at the cut-over may stand there, and are nobody's loss; records of others may not. */
+    /**
+     * The other cluster may have markers of transactions that were open at the cut-over, which are harmless, but no
+     * records from other producers.
+     */
     private void refuseOwnRecords(TopicPartition partition, Range sent, Range theirs)
             throws ExecutionException, InterruptedException {
         try (KafkaConsumer<byte[], byte[]> ours = readersHere.get();

@@ -4,11 +4,13 @@ import io.millrace.common.Quoted;
 import java.util.Optional;
 import org.apache.kafka.common.errors.RetriableException;
 
-/** Tells a cluster that is away for a while, or looks for new leaders, from one that refuses something. Stateless. */
+/**
+ * Distinguishes transient errors, such as an unavailable cluster or a leader election, from permanent ones. Stateless.
+ */
 final class PassingTrouble {
     private PassingTrouble() {}
 
-    /** What a cluster said, where the same may work later. */
+    /** Returns the error message if the error is retriable. */
     static Optional<String> of(Throwable thrown) {
         for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
             if (cause instanceof RetriableException) {

@@ -15,15 +15,15 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.UnknownMemberIdException;
 
-/** Has groups stand in another cluster where they stand here, for the day on which their applications return to it. */
+/** Writes this cluster's committed offsets, translated, to the other cluster so that applications can fail back. */
 record PositionsThere(Admin there, OffsetsThere offsets) {
 
     /**
-     * Moves the groups there to their next records.
+     * Commits the translated offsets in the other cluster.
      *
-     * @param groups positions here
-     * @param partitions whose records go back
-     * @return a difference for each group that could not be moved
+     * @param groups the committed offsets in this cluster
+     * @param partitions the partitions that are written back
+     * @return a difference for each group whose offsets could not be committed
      */
     List<Difference> bring(Map<String, Map<TopicPartition, OffsetAndMetadata>> groups, Set<TopicPartition> partitions)
             throws ExecutionException, InterruptedException {

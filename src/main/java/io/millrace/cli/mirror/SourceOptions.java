@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** Which cluster topics come from, and which of them. Confined to its command. */
+/** Options that select the source cluster and its topics. Confined to its command. */
 final class SourceOptions {
     private static final String SERVERS = "bootstrap.servers";
 
@@ -80,7 +80,7 @@ final class SourceOptions {
         return from.isPresent() || config.isPresent();
     }
 
-    /** What a node is asked for. */
+    /** Builds the request body for the link. */
     JsonObject link(String name) {
         Map<String, String> source =
                 new LinkedHashMap<>(config.map(ClientOptions::load).orElse(Map.of()));

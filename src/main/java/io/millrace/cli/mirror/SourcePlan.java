@@ -10,12 +10,12 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What a link would bring, in words. Immutable. */
+/** Formats the plan of a link for display. Immutable. */
 final class SourcePlan {
-    /** What a node copies in a second where neither disk nor distance is the limit; said as a guess. */
+    /** A broker's mirroring throughput when neither disk nor network is the limit. Shown as an estimate. */
     private static final double BYTES_PER_SECOND = 50e6;
 
-    /** A Kafka leaves out what its user may not see, and says nothing of it. */
+    /** Kafka silently omits what the user is not authorized to see. */
     static final String UNSEEN_GROUPS =
             "If the source has groups, the link's user is not authorized to see them. It needs DESCRIBE"
                     + " and READ on the groups.";
@@ -60,7 +60,7 @@ final class SourcePlan {
         return coming.isEmpty();
     }
 
-    /** What is cut from the logs of this cluster when its topics follow the source. */
+    /** Describes what is truncated from this cluster's logs when its topics become mirrors. */
     String cut() {
         List<JsonObject> losing = coming.stream()
                 .filter(topic -> topic.getLong("cut", 0L) != null && topic.getLong("cut", 0L) > 0)
@@ -78,9 +78,9 @@ final class SourcePlan {
     }
 
     /**
-     * The plan for a person.
+     * Returns the human-readable plan.
      *
-     * @param link as it would be made
+     * @param link the link that would be created
      */
     List<String> lines(JsonObject link) {
         JsonObject source = link.getJsonObject("source");
@@ -140,7 +140,7 @@ final class SourcePlan {
         return lines;
     }
 
-    /** Names that stand for one topic each, and that no topic has: as a rule they are mistyped. */
+    /** Returns the literal names that match no topic, which are usually typos. */
     private List<String> absent(JsonArray wanted) {
         Set<String> found = Stream.concat(coming.stream(), staying.stream())
                 .map(topic -> topic.getString("topic"))

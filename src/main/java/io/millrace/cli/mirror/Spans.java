@@ -1,6 +1,6 @@
 package io.millrace.cli.mirror;
 
-/** Spans of time in words that are short enough for a table. Stateless. */
+/** Formats durations compactly for tables. Stateless. */
 final class Spans {
     private static final long MINUTE = 60;
     private static final long HOUR = 3_600;
@@ -21,7 +21,7 @@ final class Spans {
                 : seconds / DAY + " d " + seconds % DAY / HOUR + " h";
     }
 
-    /** How long something is behind; below a second that is as good as nothing. */
+    /** Formats a time lag. Less than a second is negligible. */
     static String behind(long ms) {
         return ms < 1_000 ? "0 s" : of(ms / 1_000);
     }

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Waits until copies have everything, and makes them this cluster's own. Confined to its command. */
+/** Waits for mirror topics to catch up and promotes them. Confined to its command. */
 final class TakeOver {
     private static final int NOT_NOW = 409;
     private static final long LOOK_MS = 500;
@@ -27,7 +27,7 @@ final class TakeOver {
         this.links = links;
     }
 
-    /** @param groups null where the other cluster does not answer any more */
+    /** @param groups null if the source no longer responds */
     private void tellOf(@Nullable Integer groups) {
         if (groups != null) {
             console.note(

@@ -58,7 +58,7 @@ record Verification(int partitions, List<Difference> differences, int omitted, S
                         new JsonArray(skipped.stream().map(Check::label).toList()));
     }
 
-    /** Verifies a link, again and again until nothing blocks or the time is over. */
+    /** Verifies a link repeatedly until nothing blocks or the timeout expires. */
     static Verification run(
             Links links, Clock clock, String link, List<String> topics, Set<Check> skipped, Duration timeout)
             throws InterruptedException {

@@ -29,15 +29,18 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /**
- * Writes what is new in topics of this cluster to the one that they came from, each record once: records and the position up to which they
- * went back are one transaction there. Owned by one thread.
+ * Replicates new records of this cluster's topics to their original cluster, exactly once: the records and the progress
+ * are written there in one transaction. Owned by one thread.
  */
 final class WayBack implements AutoCloseable {
-    /** Under this name the other cluster keeps how far it is: offsets of this one, with a few pairs of offsets there and here. */
+    /**
+     * The group under which the other cluster stores the progress: this cluster's offsets, with a few offset pairs for
+     * translation.
+     */
     static final String GROUP = WayBackGroup.ID;
 
     private static final Duration POLL = Duration.ofMillis(500);
-    /** Each transaction takes the brokers a while, whatever its size. */
+    /** Large, because each transaction has a fixed cost on the brokers. */
     private static final int RECORDS_AT_ONCE = 10_000;
 
     private static final int BYTES_AT_ONCE = 16 << 20;
@@ -46,7 +49,10 @@ final class WayBack implements AutoCloseable {
     /** Just below the largest request that a broker accepts by default, so that only the limit of the topic applies to a record. */
     private static final int MAX_REQUEST_BYTES = 96 << 20;
 
-    /** After so many records it is noted where they are there: a group that goes on there gets no more than these again. */
+    /**
+     * An offset pair is stored after this many records, so a group that resumes at the other cluster re-reads at most
+     * this many.
+     */
     private static final int NOTED = 500;
 
     static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -60,14 +66,14 @@ final class WayBack implements AutoCloseable {
     private final ForeignWrites foreign;
     private long deleted;
 
-    /** A record that was sent, with the offset behind it here. */
+    /** A sent record, with the next local offset. */
     private record Sent(TopicPartition partition, long next, Future<RecordMetadata> there) {}
 
     /**
-     * Connects to both.
+     * Connects to both clusters.
      *
-     * @param here settings of a Kafka client for this cluster
-     * @param there the same for the other one
+     * @param here the Kafka client config for this cluster
+     * @param there the Kafka client config for the other cluster
      */
     WayBack(Map<String, Object> here, Map<String, Object> there) {
         this.here = here;
@@ -90,7 +96,7 @@ final class WayBack implements AutoCloseable {
 
     static KafkaConsumer<byte[], byte[]> reader(Map<String, Object> cluster, IsolationLevel isolation) {
         Map<String, Object> settings = new HashMap<>(cluster);
-        settings.put("group.id", GROUP); // Of which it is no member.
+        settings.put("group.id", GROUP); // The consumer does not join this group.
         settings.put("isolation.level", isolation.toString());
         settings.put("auto.offset.reset", "none");
         settings.put("enable.auto.commit", false);
@@ -99,14 +105,14 @@ final class WayBack implements AutoCloseable {
         return new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer());
     }
 
-    /** Goes on where it was, or begins where both clusters have the same records. */
+    /** Resumes from the stored progress, or starts where the logs diverge. */
     void begin(Set<TopicPartition> partitions) throws ExecutionException, InterruptedException {
-        writer.initTransactions(); // Another one of these ends with it, and what it had open is aborted.
+        writer.initTransactions(); // This fences any other instance and aborts its open transaction.
         reader.assign(partitions);
         new Parting(reader, adminThere, () -> reader(here), () -> reader(there)).seek(partitions, offsets, foreign);
     }
 
-    /** Writes back what comes next, and says how many records that were; waits for some for a moment. */
+    /** Writes back the next records, waiting briefly for some, and returns their number. */
     int step() throws ExecutionException, InterruptedException {
         ConsumerRecords<byte[], byte[]> records = poll();
         if (records.isEmpty()) {
@@ -163,7 +169,10 @@ final class WayBack implements AutoCloseable {
         return records.count();
     }
 
-    /** What comes next; nothing where that was deleted here before it went back, and what is left comes next time. */
+    /**
+     * Polls the next records. Returns none if they were deleted before being written back; the next poll continues with
+     * what is left.
+     */
     private ConsumerRecords<byte[], byte[]> poll() {
         try {
             return reader.poll(POLL);
@@ -173,7 +182,7 @@ final class WayBack implements AutoCloseable {
             for (Map.Entry<TopicPartition, Long> partition : wanted.entrySet()) {
                 long start = starts.getOrDefault(partition.getKey(), 0L);
                 if (start <= partition.getValue()) {
-                    throw gone; // It is behind the end: this cluster has lost records.
+                    throw gone; // The position is past the log end: this cluster has lost records.
                 }
                 reader.seek(partition.getKey(), start);
                 deleted += start - partition.getValue();
@@ -182,12 +191,12 @@ final class WayBack implements AutoCloseable {
         }
     }
 
-    /** How many offsets were deleted here before they could go back. */
+    /** Returns how many offsets were deleted here before they could be written back. */
     long deleted() {
         return deleted;
     }
 
-    /** Records that are here and not there, with the ends of transactions among them. */
+    /** Returns the number of records not yet written back, including transaction markers. */
     long missing() {
         Map<TopicPartition, Long> ends = reader.endOffsets(reader.assignment(), PATIENCE);
         return ends.entrySet().stream()
@@ -218,7 +227,9 @@ final class WayBack implements AutoCloseable {
         return reader.position(partition, PATIENCE);
     }
 
-    /** Has groups of this cluster stand at their next record there; returns a difference for each group that could not be moved. */
+    /**
+     * Commits the groups' translated offsets in the other cluster, and returns a difference for each group that failed.
+     */
     List<Difference> bringPositions(Map<String, Map<TopicPartition, OffsetAndMetadata>> groups)
             throws ExecutionException, InterruptedException {
         return new PositionsThere(adminThere, offsets).bring(groups, reader.assignment());

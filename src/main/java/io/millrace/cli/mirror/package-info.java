@@ -1,6 +1,6 @@
 /**
- * The {@code mirror} commands, and {@code migrate}, which leads a running Kafka over with them. May use cli.client, cli.terminal, mirror.compare
- * and common.
+ * The {@code mirror} commands, and {@code migrate}, which uses them to migrate a live Kafka cluster. May use
+ * cli.client, cli.terminal, mirror.compare and common.
  */
 @NullMarked
 package io.millrace.cli.mirror;

@@ -28,7 +28,7 @@ public record Difference(Check check, Severity severity, String message) {
             return name().toLowerCase(Locale.ROOT);
         }
 
-        /** Records are always compared: to promote without them is a failover. */
+        /** Records are always compared: promoting without that check is a failover. */
         public static List<Check> skippable() {
             return Arrays.stream(values()).filter(check -> check != RECORDS).toList();
         }

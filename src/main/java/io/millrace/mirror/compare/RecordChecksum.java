@@ -11,7 +11,7 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is compared of a record. It does not depend on batching or compression. Immutable.
+ * The compared attributes of a record, independent of batching and compression. Immutable.
  *
  * @param crc CRC32C of the key, the value and the headers
  */

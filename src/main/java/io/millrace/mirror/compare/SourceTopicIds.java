@@ -8,13 +8,13 @@ import java.util.UUID;
 public final class SourceTopicIds {
     private SourceTopicIds() {}
 
-    /** The ID that the source reports, or else one that is the same on every node and differs for each cluster and name. */
+    /** The ID that the source reports, or else one that is the same on every broker and differs for each cluster and name. */
     public static TopicId of(TopicId reported, String clusterId, String topic) {
         if (!reported.equals(TopicId.ZERO)) {
             return reported;
         }
         UUID derived = UUID.nameUUIDFromBytes((clusterId + "/" + topic).getBytes(StandardCharsets.UTF_8));
-        // Without its first bit, the ID never starts with a dash, which command lines take for an option.
+        // With its top bit cleared, the ID never starts with a dash and cannot be mistaken for a command-line option.
         return new TopicId(derived.getMostSignificantBits() & Long.MAX_VALUE, derived.getLeastSignificantBits());
     }
 }

@@ -13,8 +13,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks ten times a second for new events and has them written: so much a node may lose that is killed. File and topic do not wait for each
- * other. Confined to a context of its own; what blocks on the disk, and what makes text of events, runs on a thread of its own.
+ * Polls for new audit events every 100 ms and writes them, so a killed broker may lose the events of that interval. The
+ * file and the topic are written independently. Confined to its own context; blocking disk I/O and event formatting run
+ * on a dedicated thread.
  */
 public final class AuditDelivery {
     private static final Logger log = LoggerFactory.getLogger(AuditDelivery.class);
@@ -42,7 +43,7 @@ public final class AuditDelivery {
         this.pool = new BlockingPool(vertx, "millrace-audit", 1);
     }
 
-    /** Begins. */
+    /** Starts polling. */
     public void start() {
         context.runOnContext(begin -> {
             timers.add(vertx.setPeriodic(LOOK_EVERY_MS, tick -> look()));
@@ -58,7 +59,9 @@ public final class AuditDelivery {
                 .onFailure(AuditDelivery::tell);
     }
 
-    /** Writes what was noted so far; what cannot be written in a few seconds is lost, and said to be. */
+    /**
+     * Writes the pending events. Events that cannot be written within a few seconds are dropped and reported as lost.
+     */
     public Future<Void> stop() {
         trail.end();
         Promise<Void> ended = Promise.promise();

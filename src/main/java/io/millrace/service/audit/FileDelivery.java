@@ -6,16 +6,16 @@ import io.millrace.common.Clock;
 import io.millrace.common.FileReasons;
 import java.io.IOException;
 
-/** Writes events to a file, and tries again what the disk did not take. Confined to one thread at a time. */
+/** Writes audit events to a file and retries failed writes. Confined to one thread at a time. */
 public final class FileDelivery {
-    /** Forcing takes no more than one part in so many of the disk's time, which belongs to records. */
+    /** Limits fsync to 1/SHARE of the disk's time, leaving the rest for records. */
     private static final long SHARE = 20;
 
     private final Outbox events;
     private final EventFile file;
     private final Clock clock;
     private long forcedNanos;
-    /** 0 until something was forced. */
+    /** 0 until the first fsync. */
     private long restNanos;
 
     public FileDelivery(Outbox events, EventFile file, Clock clock) {
@@ -24,7 +24,7 @@ public final class FileDelivery {
         this.clock = clock;
     }
 
-    /** Writes what waits; blocks on the disk. */
+    /** Writes the pending events. Blocks on disk I/O. */
     void deliver() {
         try {
             for (Outbox.Batch batch = events.next(); !batch.isEmpty(); batch = events.next()) {
@@ -36,7 +36,7 @@ public final class FileDelivery {
         }
     }
 
-    /** Changes and refusals are on the disk at once where that is quick, and with the next ones where it is not. */
+    /** Changes and denials are fsynced immediately if fsync is fast, otherwise together with later ones. */
     private void write(Outbox.Batch batch) throws IOException {
         long beganNanos = clock.nowNanos();
         boolean forces = batch.important() && (restNanos == 0 || beganNanos - forcedNanos >= restNanos);

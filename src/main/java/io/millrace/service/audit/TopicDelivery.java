@@ -18,14 +18,14 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * Writes events to {@code __millrace_audit}, which it makes when the first one comes. The events of a node are in one partition, in their order;
- * after a failure some may be there twice. Confined to one call at a time.
+ * Writes audit events to {@code __millrace_audit}, creating the topic on the first event. A broker's events go to one
+ * partition, in order; a failure may cause duplicates. Confined to one call at a time.
  */
 public final class TopicDelivery {
     private static final int PARTITIONS = 3;
     private static final short ACKS_ALL = -1;
     private static final int TIMEOUT_MS = 10_000;
-    /** Another leader is there by then. */
+    /** Long enough for a new leader to be elected. */
     private static final long PATIENCE_MS = Duration.ofSeconds(10).toMillis();
 
     private final Outbox events;
@@ -36,7 +36,7 @@ public final class TopicDelivery {
     private final Clock clock;
     private OptionalLong failingSinceMs = OptionalLong.empty();
 
-    /** Appends to partitions, whichever node leads them. */
+    /** Appends to partitions, whichever broker leads them. */
     @FunctionalInterface
     public interface Appends {
         /** One outcome for each command, in the same order. */
@@ -44,9 +44,9 @@ public final class TopicDelivery {
     }
 
     /**
-     * Delivers the events of one node.
+     * Creates the delivery for one broker's events.
      *
-     * @param like an internal topic that is as safe as this one has to be
+     * @param like an internal topic with the durability that the audit topic needs
      */
     public TopicDelivery(
             Outbox events, InternalTopicService topics, InternalTopic like, Appends appends, int nodeId, Clock clock) {
@@ -63,7 +63,7 @@ public final class TopicDelivery {
         return events;
     }
 
-    /** Tries to write it; the future never fails. */
+    /** Attempts to write the batch. The future never fails. */
     Future<Void> deliver(Outbox.Batch batch) {
         RecordBatchBuilder records = RecordBatchBuilder.plain();
         long nowMs = clock.nowMs();

@@ -14,11 +14,11 @@ import java.util.concurrent.ConcurrentMap;
 import java.util.stream.Stream;
 
 /**
- * The last figures that clients sent to this node, shown beside its own until they are too old. Thread-safe because each client's are one
- * immutable value in a concurrent map.
+ * The latest metrics that clients pushed to this broker, exported with the broker's metrics until they expire.
+ * Thread-safe: each client's metrics are one immutable value in a concurrent map.
  */
 public final class ClientFigures implements FigureSource {
-    /** A client that is silent for so many intervals is gone. */
+    /** A client expires after this many intervals without a push. */
     private static final int PATIENCE = 3;
 
     private static final int MOST_CLIENTS = 1_000;
@@ -27,7 +27,7 @@ public final class ClientFigures implements FigureSource {
     private static final String HELP = "Metric pushed by clients";
     private static final String TOTAL = "_total";
 
-    /** Ends of names that mean something to Prometheus. */
+    /** Name suffixes that have a special meaning in Prometheus. */
     private static final List<String> RESERVED = List.of("_created", "_bucket", "_info", "_");
 
     private static final int HEAP_DIVISOR = 32;
@@ -53,19 +53,19 @@ public final class ClientFigures implements FigureSource {
     }
 
     /**
-     * One figure of a client.
+     * One client metric.
      *
-     * @param name as the client has it, such as {@code org.apache.kafka.producer.record.queue.time.avg}
-     * @param labels what it is about, such as a topic; empty for the client as a whole
+     * @param name the client's name for it, such as {@code org.apache.kafka.producer.record.queue.time.avg}
+     * @param labels its dimensions, such as a topic; empty for a client-wide metric
      */
     public record Figure(String name, Map<String, String> labels, double value) {}
 
     private record Sent(String clientId, String host, List<Figure> figures, long heapBytes, long untilMs) {}
 
     /**
-     * Takes what a client sent.
+     * Stores the metrics that a client pushed.
      *
-     * @return whether there is room: the metrics of other clients may fill the limits
+     * @return whether they were stored; the metrics of other clients may have exhausted the limits
      */
     public boolean take(UUID instance, String clientId, String host, List<Figure> figures, int intervalMs) {
         long nowMs = clock.monotonicMs();
@@ -100,7 +100,7 @@ public final class ClientFigures implements FigureSource {
                         .sum();
     }
 
-    /** Forgets a client that said goodbye. */
+    /** Removes a client that is terminating. */
     public void forget(UUID instance) {
         clients.remove(instance);
     }
@@ -127,20 +127,20 @@ public final class ClientFigures implements FigureSource {
                         .filter(shown -> shown.value() >= 0)
                         .forEach(shown ->
                                 out.sample(shown.value(), shown.labels().toArray(String[]::new)));
-            } else if (!byName.containsKey(name + TOTAL)) { // To Prometheus, both have one name.
+            } else if (!byName.containsKey(name + TOTAL)) { // Both map to the same Prometheus name.
                 out.gauge(name, HELP);
                 all.forEach(shown -> out.sample(shown.value(), shown.labels().toArray(String[]::new)));
             }
         });
     }
 
-    /** The name under which Prometheus gets a figure. No client can choose one that would spoil the others. */
+    /** Returns the Prometheus name of a metric. A client cannot choose a name that would break other metrics. */
     private static String nameOf(Figure figure) {
         String name = "kafka_client_" + plain(figure.name());
         return RESERVED.stream().anyMatch(name::endsWith) ? name + "_value" : name;
     }
 
-    /** What a client calls like one of ours goes under another name. */
+    /** Client labels that collide with the broker's labels are renamed. */
     private static List<String> labels(UUID instance, Sent sent, Figure figure) {
         Map<String, String> labels = new TreeMap<>();
         figure.labels().forEach((name, value) -> labels.put("of_" + plain(name), value));
@@ -152,7 +152,7 @@ public final class ClientFigures implements FigureSource {
                 .toList();
     }
 
-    /** A name that Prometheus takes. */
+    /** Converts a name to a valid Prometheus name. */
     private static String plain(String name) {
         String own = name.startsWith(PREFIX) ? name.substring(PREFIX.length()) : name;
         return own.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9_]+", "_");

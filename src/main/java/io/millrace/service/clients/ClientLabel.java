@@ -1,6 +1,6 @@
 package io.millrace.service.clients;
 
-/** What a client can be told by; the names that subscriptions use. */
+/** The client attributes that a metrics subscription can match on. */
 public enum ClientLabel {
     CLIENT_ID,
     CLIENT_INSTANCE_ID,

@@ -13,11 +13,11 @@ import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
 
 /**
- * What one client is asked for by all subscriptions that mean it. Immutable.
+ * The union of the metrics subscriptions that match one client. Immutable.
  *
- * @param id of what is asked for: another one tells a client to ask again
- * @param intervalMs how often the client sends its figures
- * @param names beginnings of the names of the figures; {@code *} alone for all, empty for none
+ * @param id the subscription ID; a change makes the client request its subscription again
+ * @param intervalMs the push interval
+ * @param names metric name prefixes; {@code *} alone for all metrics, empty for none
  */
 public record WantedFigures(int id, int intervalMs, List<String> names) {
     private static final String INTERVAL = "interval.ms";
@@ -28,9 +28,9 @@ public record WantedFigures(int id, int intervalMs, List<String> names) {
     }
 
     /**
-     * Puts the subscriptions together that mean a client.
+     * Merges the subscriptions that match a client.
      *
-     * @param subscriptions their configs, by name
+     * @param subscriptions the subscription configs, by name
      */
     public static WantedFigures of(Map<String, Map<String, String>> subscriptions, Map<ClientLabel, String> client) {
         SortedSet<String> names = new TreeSet<>();
@@ -64,7 +64,7 @@ public record WantedFigures(int id, int intervalMs, List<String> names) {
                 .toList();
     }
 
-    /** Whether a client is as every part of the expression says. */
+    /** Returns whether a client matches every part of the expression. */
     private static boolean matches(String match, Map<ClientLabel, String> client) {
         return list(match).stream().allMatch(part -> {
             int equals = part.indexOf('=');

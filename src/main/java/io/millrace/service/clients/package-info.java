@@ -1,6 +1,6 @@
 /**
- * Figures that clients send of themselves (KIP-714): who is asked for which, and the last ones that came. May use cluster, common,
- * config.key and metrics.
+ * Client metrics (KIP-714): subscriptions and the most recently pushed values. May use cluster, common, config.key and
+ * metrics.
  */
 @NullMarked
 package io.millrace.service.clients;

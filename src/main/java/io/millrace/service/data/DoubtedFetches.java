@@ -9,16 +9,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Gives clients no records while this node cannot tell whether they may still have them. Thread-safe because it has no state of its own. */
+/** Rejects client fetches while this broker's credentials and ACLs may be stale. Stateless and thread-safe. */
 public final class DoubtedFetches implements FetchService {
-    /** Consumers ask again at once. */
+    /** Delays the error because consumers retry immediately. */
     private static final int PAUSE_MS = 500;
 
     private final FetchService fetches;
     private final Supplier<Optional<Refusal>> doubt;
     private final Vertx vertx;
 
-    /** @param doubt why users and rules may be others than this node knows; empty as a rule */
+    /** @param doubt the reason why credentials and ACLs may be stale; normally empty */
     public DoubtedFetches(FetchService fetches, Supplier<Optional<Refusal>> doubt, Vertx vertx) {
         this.fetches = fetches;
         this.doubt = doubt;

@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A fetch over many partitions.
+ * A fetch from multiple partitions.
  *
- * @param maxWaitMs how long to wait for {@code minBytes}; 0 answers at once
- * @param maxBytes bound over all partitions; the first non-empty partition still gets one whole batch
- * @param clientRack where a client is that may be sent to, and served by, followers (KIP-392), "" if it does not say; empty for one
- *     that knows only leaders
+ * @param maxWaitMs how long to wait for {@code minBytes}; 0 responds immediately
+ * @param maxBytes the limit across all partitions; the first non-empty partition still returns one whole batch
+ * @param clientRack the rack of a client that can fetch from followers (KIP-392), "" if unspecified; empty for a client
+ *     that fetches only from leaders
  */
 public record FetchCommand(
         FetchIsolation isolation,
@@ -19,18 +19,18 @@ public record FetchCommand(
         int maxWaitMs,
         List<PartitionRead> reads,
         Optional<String> clientRack) {
-    /** A fetch that only leaders answer. */
+    /** Creates a fetch that only leaders serve. */
     public FetchCommand(
             FetchIsolation isolation, int minBytes, int maxBytes, int maxWaitMs, List<PartitionRead> reads) {
         this(isolation, minBytes, maxBytes, maxWaitMs, reads, Optional.empty());
     }
 
-    /** The same fetch over other partitions. */
+    /** Returns a copy with different partitions. */
     public FetchCommand of(List<PartitionRead> others) {
         return new FetchCommand(isolation, minBytes, maxBytes, maxWaitMs, others, clientRack);
     }
 
-    /** The same fetch without a wait: there is something to say already. */
+    /** Returns a copy that does not wait, for when there is already something to return. */
     public FetchCommand atOnce() {
         return new FetchCommand(isolation, minBytes, maxBytes, 0, reads, clientRack);
     }
@@ -38,8 +38,8 @@ public record FetchCommand(
     /**
      * One partition of a fetch.
      *
-     * @param currentLeaderEpoch what the client believes, or -1
-     * @param lastFetchedEpoch epoch of the last record the reader has, or -1 (KIP-595 divergence)
+     * @param currentLeaderEpoch the leader epoch known to the client, or -1
+     * @param lastFetchedEpoch the epoch of the reader's last record, or -1 (KIP-595 divergence)
      */
     public record PartitionRead(
             TopicId topicId,

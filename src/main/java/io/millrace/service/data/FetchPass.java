@@ -23,10 +23,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One reading of all partitions of a fetch, in order, within its byte bounds.
+ * One read pass over all partitions of a fetch, in order and within its byte limits.
  *
- * <p>Confined to one thread at a time: it starts on the caller's event loop and may go on, once, on a worker, when it comes to a
- * read that may wait for a disk. Holds open slices until its outcomes are taken or it is {@link #abandon}ed.
+ * <p>Confined to one thread at a time: it starts on the caller's event loop and moves to a worker, at most once, when a
+ * read may block on disk. Holds open slices until its outcomes are taken or it is {@link #abandon}ed.
  */
 final class FetchPass {
     private static final Logger log = LoggerFactory.getLogger(FetchPass.class);
@@ -57,12 +57,12 @@ final class FetchPass {
         this.outcomes = new ArrayList<>(count);
     }
 
-    /** Reads on as long as no disk is needed; returns whether everything was read. */
+    /** Reads until disk I/O would be needed. Returns whether all partitions were read. */
     boolean readHot() {
         return readOn(false);
     }
 
-    /** Reads the rest; may block for a disk. */
+    /** Reads the remaining partitions. May block on disk I/O. */
     void readCold() {
         readOn(true);
     }
@@ -72,12 +72,12 @@ final class FetchPass {
         return bytes;
     }
 
-    /** Whether something was found that the client should hear at once: an error or a divergence. */
+    /** Returns whether the pass found an error or a divergence, which must be returned immediately. */
     boolean urgent() {
         return urgent;
     }
 
-    /** Whether a partition is refused for what its client will ask for again and again. */
+    /** Returns whether a partition failed with an error that the client will retry in a tight loop. */
     boolean hopeless() {
         return hopeless;
     }
@@ -86,17 +86,17 @@ final class FetchPass {
         return outcomes;
     }
 
-    /** The partition of a read, or nothing where it is not hosted here. */
+    /** Returns the partition of a read, or empty if it is not hosted on this broker. */
     Optional<HostedPartition> partition(int index) {
         return Optional.ofNullable(partitions[index]);
     }
 
-    /** Whether a partition still is as this pass has seen it, and what it is now. */
+    /** Returns the snapshot of a partition as this pass saw it. */
     Optional<PartitionSnapshot> seen(int index) {
         return Optional.ofNullable(seen[index]);
     }
 
-    /** Whether something came from the object store since this pass looked at a partition. */
+    /** Returns whether data has arrived from remote storage since this pass read a partition. */
     boolean arrivedSince(int index) {
         HostedPartition hosted = partitions[index];
         return hosted != null && hosted.arrivals() != arrivals[index];
@@ -106,7 +106,7 @@ final class FetchPass {
         return partitions.length;
     }
 
-    /** Gives back everything that was read. */
+    /** Releases everything that was read. */
     void abandon() {
         for (Outcome<FetchedPartition> outcome : outcomes) {
             if (outcome instanceof Outcome.Done<FetchedPartition> done) {
@@ -116,7 +116,7 @@ final class FetchPass {
         outcomes.clear();
     }
 
-    /** The end of what a reader may see. */
+    /** Returns the end of the range that is visible to a reader. */
     static LogPosition bound(FetchIsolation isolation, PartitionSnapshot snapshot) {
         return switch (isolation) {
             case LOG_END -> snapshot.logEnd();
@@ -192,7 +192,7 @@ final class FetchPass {
         int maxBytes = (int) Math.max(0, Math.min(read.maxBytes(), command.maxBytes() - bytes));
         boolean first = bytes == 0;
         if (read.offset() >= bound.offset()) {
-            hosted.flushSoon(); // What is appended but not flushed is what this reader waits for.
+            hosted.flushSoon(); // This reader is waiting for data that is appended but not yet flushed.
             found(snapshot, RecordSlice.EMPTY, List.of(), Optional.empty());
             return;
         }
@@ -208,7 +208,8 @@ final class FetchPass {
         if (slice instanceof Outcome.Refused<RecordSlice> refused) {
             if (read.offset() >= hosted.firstOffset()
                     && read.offset() < hosted.log().logStartOffset()) {
-                readStored(hosted, snapshot, read, maxBytes, first); // The file went since the snapshot.
+                readStored(
+                        hosted, snapshot, read, maxBytes, first); // The file was removed after the snapshot was taken.
                 return;
             }
             // Retention may have moved the log start since the snapshot.
@@ -221,7 +222,10 @@ final class FetchPass {
         hosted.traffic().fetched(records.sizeBytes());
     }
 
-    /** What the files do not have any more; there is always more behind it, so nobody waits for a least number of bytes. */
+    /**
+     * Reads records that are only in remote storage. More data always follows them, so the fetch does not wait for
+     * {@code minBytes}.
+     */
     private void readStored(
             HostedPartition hosted, PartitionSnapshot snapshot, PartitionRead read, int maxBytes, boolean first) {
         Optional<TierMark> mark = hosted.tier().filter(known -> known.has(read.offset()));
@@ -270,7 +274,7 @@ final class FetchPass {
         }
     }
 
-    /** Compares the reader's last epoch with this log (KIP-595) and notes the answer if they do not match. */
+    /** Compares the reader's last fetched epoch with this log (KIP-595) and records the result if they diverge. */
     private boolean diverges(HostedPartition hosted, PartitionSnapshot snapshot, PartitionRead read) {
         Optional<EpochEnd> end = hosted.log().endOffsetForEpoch(read.lastFetchedEpoch());
         if (end.isEmpty()) {
@@ -316,7 +320,10 @@ final class FetchPass {
         outcomes.add(new Outcome.Refused<>(refusal));
     }
 
-    /** A consumer that is told so begins again where it is configured to. Behind a log whose leader may be another by now it only has to ask there. */
+    /**
+     * An out-of-range error makes a consumer reset its offset. If the offset is past the end of a log whose leader may
+     * have changed, the consumer only needs to find the new leader.
+     */
     private static Refusal outOfRange(HostedPartition hosted, PartitionSnapshot snapshot, PartitionRead read) {
         Optional<Refusal> separated =
                 read.offset() > snapshot.logEnd().offset() ? hosted.separated() : Optional.empty();

@@ -4,11 +4,11 @@ import io.millrace.common.Outcome;
 import io.vertx.core.Future;
 import java.util.List;
 
-/** Reads batches of partitions, waiting for more where asked. */
+/** Reads record batches from partitions, optionally waiting for more data. */
 public interface FetchService {
     /**
-     * Reads each partition, parking the request until {@code minBytes} are there, a partition changed, or the wait is
-     * over.
+     * Reads each partition, parking the request until {@code minBytes} are available, a partition changes, or the wait
+     * times out.
      *
      * @return one outcome for each read, in the same order; the caller closes the slices
      */

@@ -8,11 +8,11 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
- * What a fetch found in one partition; whoever takes it closes {@code records}.
+ * The fetch result for one partition. The receiver must close {@code records}.
  *
  * @param aborted only for read_committed
  * @param diverging set when the reader's last epoch and offset do not match this log
- * @param nearerReplica node that the reader is to ask instead
+ * @param nearerReplica the preferred read replica, which the reader should fetch from instead
  */
 public record FetchedPartition(
         long highWatermark,
@@ -22,7 +22,7 @@ public record FetchedPartition(
         RecordSlice records,
         Optional<EpochEnd> diverging,
         OptionalInt nearerReplica) {
-    /** What the reader is to have from this node. */
+    /** Creates a result without a preferred read replica. */
     public FetchedPartition(
             long highWatermark,
             long lastStableOffset,

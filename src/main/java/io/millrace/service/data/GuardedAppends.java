@@ -14,8 +14,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has records looked at by a guard before they go to their partition, and keeps them in order: a producer sends on while the guard asks
- * other nodes. Thread-safe because the map is concurrent; bounded by the requests that are under way.
+ * Validates records with a {@link RecordGuard} before they are appended. Preserves their order, because a producer
+ * keeps sending while the guard queries other brokers. Thread-safe because the map is concurrent; bounded by the
+ * requests in flight.
  */
 final class GuardedAppends {
     private static final Logger log = LoggerFactory.getLogger(GuardedAppends.class);
@@ -28,9 +29,9 @@ final class GuardedAppends {
     }
 
     /**
-     * Looks at records and does what follows from it, on the caller's context.
+     * Validates records and handles the result on the caller's context.
      *
-     * @param verdict is told why they must not be appended, or nothing when they may be
+     * @param verdict receives the reason for rejection, or empty if the records may be appended
      */
     void look(
             Context caller,
@@ -58,7 +59,9 @@ final class GuardedAppends {
                 .compose(over -> looked)
                 .onSuccess(complaint -> caller.runOnContext(ignored -> {
                     verdict.accept(complaint);
-                    waiting.remove(partition, done.future()); // Not before: what comes next would pass by.
+                    waiting.remove(
+                            partition,
+                            done.future()); // Completing earlier would let the next append overtake this one.
                     done.complete();
                 }));
     }

@@ -10,16 +10,20 @@ import io.vertx.core.Vertx;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * A short wait until readers may see what was in the log when it began, so that whoever got an acknowledgement of acks=1 and asks
- * for the end of the log next finds its record before it. Readers see flushed records only, which is a moment later.
+ * Waits briefly for the high watermark to reach the log end offset at the start of the wait. This lets a client that
+ * produced with acks=1 and then lists the latest offset find its record below that offset. Readers see only flushed
+ * records, and the flush comes shortly after the acknowledgement.
  *
  * <p>Thread-safe because the claim is atomic; the future completes on the caller's context.
  */
 final class HighWatermarkWait implements FetchWaiter {
-    /** What is left to in-sync replicas once this node has the records on disk; slower ones are not waited for, as in Kafka. */
+    /** How long to wait for in-sync replicas after the local flush. Slower replicas are not awaited, as in Kafka. */
     private static final long REPLICAS_MS = 100;
 
-    /** How often at most the disk is given that time again: a busy one may need it, a hanging one is given up. */
+    /**
+     * The maximum number of times the wait is extended for the local flush. A busy disk may need that long; a hung disk
+     * times out.
+     */
     private static final int MAX_TURNS = 20;
 
     private final Vertx vertx;
@@ -38,7 +42,7 @@ final class HighWatermarkWait implements FetchWaiter {
         this.targetOffset = targetOffset;
     }
 
-    /** The snapshot once the high watermark has reached what is the log end now, or when it did not within a moment. */
+    /** Returns the snapshot once the high watermark reaches the current log end offset, or after a short timeout. */
     static Future<PartitionSnapshot> caughtUp(Vertx vertx, HostedPartition hosted) {
         PartitionSnapshot now = hosted.snapshot();
         long target = hosted.log().logEnd().offset();

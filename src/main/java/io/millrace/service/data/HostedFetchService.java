@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Reads from the partitions this node hosts, on the calling event loop where the bytes are near the end of a log, otherwise on a
- * bounded pool. Thread-safe because each fetch has its own state.
+ * Reads from the partitions hosted on this broker. Reads near the log end run on the calling event loop, all others on
+ * a bounded pool. Thread-safe because each fetch has its own state.
  */
 public final class HostedFetchService implements FetchService {
     private final Vertx vertx;
@@ -25,11 +25,11 @@ public final class HostedFetchService implements FetchService {
     private final Optional<TieredReads> tiered;
 
     /**
-     * Makes the service.
+     * Creates the service.
      *
-     * @param nearer where leaders send their readers
-     * @param coldReads pool for reads that may wait for a disk; its queue is bounded by the fetches in flight
-     * @param tiered for records that are in the object store alone; empty where there is none
+     * @param nearer selects the preferred read replica
+     * @param coldReads the pool for reads that may block on disk; its queue is bounded by the fetches in flight
+     * @param tiered reads records that are only in remote storage; empty without tiered storage
      */
     public HostedFetchService(
             Vertx vertx,

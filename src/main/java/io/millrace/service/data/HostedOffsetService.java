@@ -23,14 +23,14 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Answers questions about offsets from the published snapshots, or from the logs' time indexes on the pool for cold reads.
- * Thread-safe because it has no state of its own.
+ * Looks up offsets in the published snapshots, or in the logs' time indexes on the cold read pool. Stateless and
+ * thread-safe.
  */
 public final class HostedOffsetService implements OffsetService {
     private static final TimestampOffset NONE = new TimestampOffset(-1, -1, -1);
     private static final EpochEnd NO_EPOCH = new EpochEnd(-1, -1);
 
-    /** As long as Kafka's remote.list.offsets.request.timeout.ms. */
+    /** Matches Kafka's remote.list.offsets.request.timeout.ms. */
     private static final long SEARCH_SECONDS = 30;
 
     private final Vertx vertx;
@@ -39,16 +39,16 @@ public final class HostedOffsetService implements OffsetService {
     private final Optional<TieredReads> tiered;
     private final Deletions deletions;
 
-    /** Has everything before an offset of a partition that is led here count as deleted in the object store. */
+    /** Marks the records before an offset as deleted in remote storage, for a partition that this broker leads. */
     @FunctionalInterface
     public interface Deletions {
         Future<Outcome<Boolean>> before(HostedPartition hosted, long offset);
     }
 
     /**
-     * Makes the service.
+     * Creates the service.
      *
-     * @param tiered for records that are in the object store alone; empty where there is none
+     * @param tiered reads records that are only in remote storage; empty without tiered storage
      */
     public HostedOffsetService(
             Vertx vertx,
@@ -95,7 +95,7 @@ public final class HostedOffsetService implements OffsetService {
                 : HighWatermarkWait.caughtUp(vertx, hosted).compose(caughtUp -> find(hosted, query, caughtUp));
     }
 
-    /** The files know the epochs of their own records alone. */
+    /** The local log knows only the leader epochs of local records. */
     private Future<OptionalInt> epochOfStored(HostedPartition hosted, TierMark mark, long offset) {
         Optional<Integer> here = hosted.log().epochOf(offset);
         return here.isPresent() || tiered.isEmpty()
@@ -103,7 +103,7 @@ public final class HostedOffsetService implements OffsetService {
                 : tiered.get().epochOf(hosted, mark, offset);
     }
 
-    /** Where the files, or what is in the object store, begin or end; empty for other questions. */
+    /** Returns the requested boundary of the local or remote log; empty for other queries. */
     private static Optional<TimestampOffset> edge(
             HostedPartition hosted, PartitionSnapshot snapshot, OffsetQuery query) {
         Optional<TierMark> mark = hosted.tier();
@@ -124,7 +124,7 @@ public final class HostedOffsetService implements OffsetService {
         return Optional.empty();
     }
 
-    /** A leader of Kafka remembers what it has copied last, also when all of that is deleted; the next one does not know of it. */
+    /** A Kafka leader remembers the last offset it uploaded even after that data is deleted; its successor does not. */
     private static TimestampOffset lastCopied(TierMark mark, PartitionSnapshot snapshot) {
         if (mark.isEmpty()) {
             return mark.term() == snapshot.leaderEpoch() ? new TimestampOffset(-1, mark.endOffset() - 1, -1) : NONE;
@@ -140,7 +140,8 @@ public final class HostedOffsetService implements OffsetService {
             HostedPartition hosted, OffsetQuery query, PartitionSnapshot snapshot) {
         FetchIsolation isolation = isolationOf(query);
         long bound = FetchPass.bound(isolation, snapshot).offset();
-        // Not the bound: a transaction that was open before this term may hold that back for as long as it likes.
+        // Checks the high watermark, not the isolation bound: a transaction opened before this epoch can hold that back
+        // indefinitely.
         if (isolation != FetchIsolation.LOG_END && snapshot.highWatermark().offset() < snapshot.epochStartOffset()) {
             return Future.succeededFuture(Outcome.refused(
                     Refusal.Reason.OFFSET_NOT_AVAILABLE,
@@ -199,7 +200,7 @@ public final class HostedOffsetService implements OffsetService {
     public Future<Outcome<EpochEnd>> endOfEpoch(PartitionRef partition, int leaderEpoch) {
         Outcome<HostedPartition> served = lookup.served(partition);
         if (served instanceof Outcome.Done<HostedPartition> done) {
-            // Without an end the client takes what it has read for lost.
+            // Without an end offset, the client assumes that the records it has read were lost.
             Optional<Refusal> doubt = done.value().doubtAbout(leaderEpoch);
             if (doubt.isPresent()) {
                 return Future.succeededFuture(new Outcome.Refused<>(doubt.get()));
@@ -224,13 +225,16 @@ public final class HostedOffsetService implements OffsetService {
         return Future.succeededFuture(served.map(hosted -> -1L));
     }
 
-    /** First what the cluster knows, so that nobody reads them any more, then the files; the objects go by themselves. */
+    /**
+     * Updates the cluster metadata first, so that the records can no longer be read, then the local log. Remote objects
+     * are deleted in the background.
+     */
     private Future<Outcome<Long>> deleteEverywhere(
             HostedPartition hosted, Context caller, long beforeOffset, int timeoutMs, PartitionSnapshot snapshot) {
         long highWatermark = snapshot.highWatermark().offset();
         long first = beforeOffset == -1 ? highWatermark : beforeOffset;
         if (first < 0 || first > highWatermark) {
-            return hosted.deleteRecords(caller, beforeOffset, timeoutMs); // Which refuses it.
+            return hosted.deleteRecords(caller, beforeOffset, timeoutMs); // The local deletion rejects the request.
         }
         return deletions
                 .before(hosted, first)

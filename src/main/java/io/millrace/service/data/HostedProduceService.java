@@ -25,7 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Appends to the partitions this node hosts. Thread-safe because it has no state of its own. */
+/** Appends to the partitions hosted on this broker. Stateless and thread-safe. */
 public final class HostedProduceService implements ProduceService {
     private final Vertx vertx;
     private final Clock clock;
@@ -37,12 +37,12 @@ public final class HostedProduceService implements ProduceService {
     private final Supplier<Optional<Refusal>> doubt;
 
     /**
-     * A service over the partitions of {@code directory}.
+     * Creates a service for the partitions of {@code directory}.
      *
-     * @param coordinators asked before the first append of a transaction
-     * @param guard asked before every append to a topic that wants its records looked at
-     * @param reserve what is kept free on the disks
-     * @param doubt why users and rules may be others than this node knows; empty as a rule
+     * @param coordinators consulted before the first append of a transaction
+     * @param guard consulted before every append to a topic that has record validation enabled
+     * @param reserve the free disk space state
+     * @param doubt the reason why credentials and ACLs may be stale; normally empty
      */
     public HostedProduceService(
             Vertx vertx,
@@ -128,7 +128,7 @@ public final class HostedProduceService implements ProduceService {
         return reserve.of(partition).filter(DiskRoom::refuses).isEmpty();
     }
 
-    /** Clients of Kafka try again: they know this error as one of the disk. */
+    /** Kafka clients treat this as a storage error and retry. */
     private Refusal noRoom(HostedPartition partition) {
         String why = reserve.of(partition).map(DiskRoom::describe).orElse("The disk was full. Retry the request.");
         return new Refusal(Refusal.Reason.DISK_FULL, partition.topicPartition() + " is rejecting writes: " + why);
@@ -171,7 +171,7 @@ public final class HostedProduceService implements ProduceService {
                     new AppendReply(duplicate.baseOffset(), duplicate.logAppendTimeMs(), duplicate.logStartOffset()));
         }
         if (outcome instanceof AppendOutcome.Forgotten) {
-            // Producers take this for a success without an offset.
+            // Producers treat this as a success without an offset.
             return Outcome.refused(
                     Refusal.Reason.DUPLICATE_SEQUENCE,
                     "the batch is a duplicate, and its original offset is no longer known");

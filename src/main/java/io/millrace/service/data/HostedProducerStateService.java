@@ -10,7 +10,7 @@ import io.vertx.core.Vertx;
 import java.util.List;
 import java.util.Optional;
 
-/** Asks the owners of the partitions that this node has a replica of. Thread-safe because it has no mutable state. */
+/** Queries producer state from the owners of this broker's replicas. Thread-safe because it has no mutable state. */
 public final class HostedProducerStateService implements ProducerStateService {
     private final Vertx vertx;
     private final PartitionLookup lookup;

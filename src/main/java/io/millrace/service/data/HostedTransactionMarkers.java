@@ -20,7 +20,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 
-/** Writes outcomes of transactions to the partitions that this node leads. Thread-safe because it has no mutable state. */
+/** Writes transaction markers to the partitions that this broker leads. Thread-safe because it has no mutable state. */
 public final class HostedTransactionMarkers implements TransactionMarkers {
     private static final short EPOCH_PER_TRANSACTION = 2;
 
@@ -30,7 +30,7 @@ public final class HostedTransactionMarkers implements TransactionMarkers {
     private final int timeoutMs;
 
     /**
-     * A writer to the partitions of {@code directory}.
+     * Creates a writer for the partitions of {@code directory}.
      *
      * @param timeoutMs how long a marker may wait for the in-sync replicas
      */

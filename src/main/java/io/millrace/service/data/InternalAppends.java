@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Appends what the cluster itself writes to one internal topic, which is closed to {@link HostedProduceService}. A disk that fills up takes
- * it as long as it can. Thread-safe because it has no state of its own.
+ * Appends the cluster's own records to one internal topic, which {@link HostedProduceService} rejects writes to. These
+ * appends are accepted even when disk space is low. Stateless and thread-safe.
  */
 public final class InternalAppends implements ProduceService {
     private final Vertx vertx;

@@ -5,23 +5,23 @@ import io.millrace.common.Outcome;
 import io.millrace.common.TimestampOffset;
 import io.vertx.core.Future;
 
-/** Questions about offsets of one partition, and deletion of records by offset. */
+/** Offset lookups and record deletion for one partition. */
 public interface OffsetService {
-    /** What a list-offsets request may ask for. */
+    /** The lookups that a ListOffsets request supports. */
     sealed interface OffsetQuery {
-        /** The first readable offset, wherever it is. */
+        /** The first readable offset, local or remote. */
         record Earliest() implements OffsetQuery {}
 
-        /** The first offset on the disks of the leader. */
+        /** The first offset in the leader's local log. */
         record EarliestLocal() implements OffsetQuery {}
 
-        /** The last offset in the object store (KIP-1005). */
+        /** The last offset in remote storage (KIP-1005). */
         record LatestTiered() implements OffsetQuery {}
 
-        /** The first offset that is to be copied there (KIP-1023). */
+        /** The first offset that is pending upload to remote storage (KIP-1023). */
         record EarliestPendingUpload() implements OffsetQuery {}
 
-        /** Where records can be read from an offset on: behind what the object store has lost, else the offset itself. */
+        /** The first readable offset at or after the given one, skipping data that remote storage has lost. */
         record EarliestReadable(long fromOffset) implements OffsetQuery {}
 
         /** The high watermark, or the last stable offset for read_committed. */
@@ -34,18 +34,19 @@ public interface OffsetService {
         record AtTimestamp(long timestampMs, FetchIsolation isolation) implements OffsetQuery {}
     }
 
-    /** Offset -1 and timestamp -1 stand for "there is none", as on the wire. */
+    /** Looks up an offset. Offset -1 and timestamp -1 mean "not found", as on the wire. */
     Future<Outcome<TimestampOffset>> find(PartitionRef partition, OffsetQuery query);
 
     /** Where {@code leaderEpoch} ends in this log (OffsetForLeaderEpoch); epoch -1 and offset -1 when unknown. */
     Future<Outcome<EpochEnd>> endOfEpoch(PartitionRef partition, int leaderEpoch);
 
     /**
-     * Moves the log start offset up, so that neither the loss of the leader nor a crash of all nodes brings the records back.
+     * Advances the log start offset, so that the records stay deleted after the loss of the leader or a crash of all
+     * brokers.
      *
-     * @param beforeOffset first offset to keep; -1 means the high watermark
-     * @param timeoutMs how long the in-sync replicas have to follow
-     * @return the first offset that is left on any of them
+     * @param beforeOffset the first offset to keep; -1 means the high watermark
+     * @param timeoutMs how long to wait for the in-sync replicas
+     * @return the lowest log start offset among them
      */
     Future<Outcome<Long>> deleteRecords(PartitionRef partition, long beforeOffset, int timeoutMs);
 }

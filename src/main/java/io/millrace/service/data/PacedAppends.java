@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Answers producers late while disks fill up: for those that cannot be told to be quiet, as Kafka's clients are. Thread-safe because it
- * has no state of its own.
+ * Delays produce responses when disk space is low, for producers that cannot be sent a throttle time as Kafka clients
+ * can. Stateless and thread-safe.
  */
 public final class PacedAppends implements ProduceService {
     private final ProduceService appends;

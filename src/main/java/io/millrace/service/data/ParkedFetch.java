@@ -10,11 +10,11 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * One wait of a fetch on all its partitions, counting down the bytes it still misses.
+ * A delayed fetch that waits on all its partitions and counts down the bytes it still needs.
  *
- * <p>Thread-safe because the count and the claim are atomic: owners count on their contexts, and whoever claims the end of the wait
- * first, an owner or the timer, is the only one to end it. Everything else happens on the fetch's own context. Invariant: it stands
- * on its partitions from {@link #begin} until the wait is over.
+ * <p>Thread-safe because the count and the claim are atomic: partition owners count on their own contexts, and only the
+ * first claimant, an owner or the timer, completes the wait. Everything else runs on the fetch's context. Invariant: it
+ * is registered with its partitions from {@link #begin} until the wait ends.
  */
 final class ParkedFetch implements FetchWaiter {
     private final FetchPass pass;
@@ -28,7 +28,7 @@ final class ParkedFetch implements FetchWaiter {
 
     /** Called once, on the fetch's context, when the wait is over. */
     interface WaitOver {
-        /** Reads again; {@code timeIsUp} when there is no time for another wait. */
+        /** Reads again. {@code timeIsUp} is true if no time is left for another wait. */
         void read(boolean timeIsUp);
     }
 
@@ -47,7 +47,7 @@ final class ParkedFetch implements FetchWaiter {
         this.waitOver = waitOver;
     }
 
-    /** Stands on every partition, then looks once more at what moved since the pass, so that no wake-up falls between. */
+    /** Registers with every partition, then rechecks for changes since the pass, so that no wake-up is lost. */
     void begin(long waitMs) {
         timerId = vertx.setTimer(waitMs, ignored -> {
             if (claimed.compareAndSet(false, true)) {
@@ -79,7 +79,7 @@ final class ParkedFetch implements FetchWaiter {
         if (servedOtherwise ? disturbed() : advanced(before, now)) {
             return true;
         }
-        pass.partition(index).get().flushSoon(); // Appended since the pass, when nobody seemed to wait for it.
+        pass.partition(index).get().flushSoon(); // Appended after the pass, while no waiter was registered.
         return false;
     }
 
@@ -112,7 +112,10 @@ final class ParkedFetch implements FetchWaiter {
         waitOver.read(timeIsUp);
     }
 
-    /** What lies between two bounds; a roll between them counts as plenty, because reading again tells exactly. */
+    /**
+     * Returns the bytes between two positions. A segment roll between them counts as enough; the next read gets the
+     * exact size.
+     */
     private static long bytesBetween(LogPosition before, LogPosition after) {
         if (before.segmentBaseOffset() == after.segmentBaseOffset()) {
             return (long) after.position() - before.position();

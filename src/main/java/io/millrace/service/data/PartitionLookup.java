@@ -11,8 +11,8 @@ import io.millrace.partition.waiting.PartitionSnapshot;
 import java.util.Optional;
 
 /**
- * Finds the hosted partition a client names, or says why there is none. Immutable; thread-safe because the directory and the image
- * are.
+ * Resolves a partition named by a client to a hosted partition or an error. Immutable; thread-safe because the
+ * directory and the image are.
  */
 final class PartitionLookup {
     private static final int ANY_EPOCH = -1;
@@ -25,7 +25,10 @@ final class PartitionLookup {
         this.cluster = cluster;
     }
 
-    /** The partition if it is hosted here, serving or not. Clients that know no topic ids send {@link TopicId#ZERO}. */
+    /**
+     * Returns the partition if this broker hosts it, serving or not. Clients without topic IDs send {@link
+     * TopicId#ZERO}.
+     */
     Optional<HostedPartition> hosted(TopicId topicId, String topic, int partition) {
         if (!topicId.equals(TopicId.ZERO)) {
             return directory.find(topicId, partition);
@@ -33,7 +36,7 @@ final class PartitionLookup {
         return cluster.image().topic(topic).flatMap(registration -> directory.find(registration.id(), partition));
     }
 
-    /** Why {@link #hosted} found nothing. */
+    /** Returns the error for a partition that {@link #hosted} did not find. */
     Refusal absence(TopicId topicId, String topic, int partition) {
         boolean byId = !topicId.equals(TopicId.ZERO);
         Optional<TopicRegistration> registration =
@@ -62,7 +65,7 @@ final class PartitionLookup {
                                 + "; refresh metadata and retry on the leader"));
     }
 
-    /** The partition with what it serves now, or why a client with this epoch is not served. */
+    /** Returns the partition if it can serve a client with this leader epoch, otherwise the error. */
     Outcome<HostedPartition> served(PartitionRef ref) {
         Optional<HostedPartition> hosted = hosted(ref.topicId(), ref.topic(), ref.partition());
         if (hosted.isEmpty()) {
@@ -72,7 +75,10 @@ final class PartitionLookup {
         return refusal.<Outcome<HostedPartition>>map(Outcome.Refused::new).orElseGet(() -> Outcome.done(hosted.get()));
     }
 
-    /** What a reader of damaged records hears: to try again while another replica can take over, else where the damage is. */
+    /**
+     * Returns the error for a read of corrupt records: retriable if another replica can take over, otherwise the
+     * location of the corruption.
+     */
     Refusal damaged(HostedPartition hosted, Refusal damage) {
         boolean othersInSync = cluster.image()
                 .topic(hosted.topicId())
@@ -88,7 +94,7 @@ final class PartitionLookup {
                 : damage;
     }
 
-    /** Why a client that wants the leader is not served here. Followers, too, first say that its epoch is not theirs. */
+    /** Returns the error for a request that needs the leader, if any. Followers also report an epoch mismatch first. */
     static Optional<Refusal> refusal(HostedPartition hosted, PartitionSnapshot snapshot, int currentLeaderEpoch) {
         Optional<Refusal> closed = snapshot.closed();
         if (closed.isPresent() && closed.get().reason() != Refusal.Reason.NOT_LEADER) {
@@ -98,7 +104,7 @@ final class PartitionLookup {
         return otherEpoch.isPresent() ? otherEpoch : closed;
     }
 
-    /** Compares what the client believes about the leader with the truth (KIP-320). */
+    /** Validates the client's leader epoch against the current one (KIP-320). */
     static Optional<Refusal> epochRefusal(HostedPartition hosted, PartitionSnapshot snapshot, int currentLeaderEpoch) {
         if (currentLeaderEpoch == ANY_EPOCH || currentLeaderEpoch == snapshot.leaderEpoch()) {
             return Optional.empty();

@@ -3,8 +3,8 @@ package io.millrace.service.data;
 import io.millrace.common.TopicId;
 
 /**
- * A partition as a client names it.
+ * A partition as identified in a client request.
  *
- * @param currentLeaderEpoch what the client believes, or -1 when it does not say
+ * @param currentLeaderEpoch the leader epoch known to the client, or -1 if unspecified
  */
 public record PartitionRef(TopicId topicId, String topic, int partition, int currentLeaderEpoch) {}

@@ -5,8 +5,8 @@ import io.millrace.common.Outcome;
 import io.vertx.core.Future;
 import java.util.List;
 
-/** Tells what the replicas of this node know of the producers that wrote to them, led here or not (KIP-664). */
+/** Describes the producer state of this broker's replicas, whether leaders or followers (KIP-664). */
 public interface ProducerStateService {
-    /** Every producer that a partition remembers, with the transaction it has open there. */
+    /** Returns every producer that a partition tracks, with its open transaction. */
     Future<Outcome<List<ActiveProducer>>> activeProducers(PartitionRef partition);
 }

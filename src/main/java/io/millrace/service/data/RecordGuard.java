@@ -6,16 +6,17 @@ import io.vertx.core.Future;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 
-/** Looks into records before they are appended, for topics that ask for it. Thread-safe in every implementation. */
+/** Validates records before they are appended to topics that enable validation. Implementations must be thread-safe. */
 @FunctionalInterface
 public interface RecordGuard {
-    /** Lets everything pass. */
+    /** Accepts all records. */
     RecordGuard NONE = (topic, records, checks) -> Future.succeededFuture(Optional.empty());
 
     /**
-     * Why records must not be appended; empty when they may be. Complete at once wherever everything about them is known.
+     * Returns the reason for rejecting the records, or empty to accept them. Completes immediately if no lookup is
+     * needed.
      *
-     * @param records whole batches, which nobody has looked at yet; read, and not kept
+     * @param records whole batches, not yet validated; read but not retained
      */
     Future<Optional<Refusal>> complaint(String topic, ByteBuffer records, SchemaChecks checks);
 }

@@ -8,18 +8,15 @@ import io.millrace.common.TopicId;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/**
- * Which replica a reader is to be sent to instead of the leader: one in its own rack (KIP-392). Immutable; thread-safe because the
- * view is.
- */
+/** Selects a preferred read replica in the consumer's rack (KIP-392). Immutable; thread-safe because the view is. */
 public final class ReplicaSelector {
     private final ClusterView cluster;
     private final boolean byRack;
 
     /**
-     * Chooses for the leaders on one node.
+     * Creates the selector for the leaders on one broker.
      *
-     * @param byRack false sends nobody anywhere
+     * @param byRack false disables redirection
      */
     public ReplicaSelector(ClusterView cluster, boolean byRack) {
         this.cluster = cluster;
@@ -27,8 +24,8 @@ public final class ReplicaSelector {
     }
 
     /**
-     * A follower in the reader's rack, where the leader is in another one. It is in sync, so it has everything below the high
-     * watermark; the caller has checked that the reader asks for no more.
+     * Returns a follower in the consumer's rack if the leader is in another rack. The follower is in sync, so it has
+     * everything below the high watermark; the caller has checked that the fetch offset is not beyond that.
      */
     OptionalInt of(TopicId topicId, int partition, String rack) {
         if (!byRack || rack.isEmpty()) {

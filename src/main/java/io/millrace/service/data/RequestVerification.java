@@ -16,8 +16,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Asks the coordinator about the partitions of one produce request: what their owners want to know is gathered on the
- * request's event loop and asked together.
+ * Verifies the partitions of one produce request with the transaction coordinator. The queries of the partition owners
+ * are collected on the request's event loop and sent as a batch.
  *
  * <p>Thread-safe because the queue is concurrent. Bounded by the partitions of the request.
  */
@@ -47,7 +47,7 @@ final class RequestVerification implements TransactionVerifier {
     }
 
     private void ask() {
-        scheduled.set(false); // Before the queue is looked at: what comes later is asked by itself.
+        scheduled.set(false); // Done before draining the queue, so that later queries trigger their own request.
         Map<Producer, List<Question>> byProducer = new LinkedHashMap<>();
         for (Question question = questions.poll(); question != null; question = questions.poll()) {
             VerificationRequest verification = question.verification();
@@ -75,7 +75,7 @@ final class RequestVerification implements TransactionVerifier {
         });
     }
 
-    /** What is over soon is said as something that every client sends again for, without looking for another leader. */
+    /** Maps transient errors to one that every client retries without looking for a new leader. */
     private Refusal asRefusalOfProduce(Refusal refusal) {
         return switch (refusal.reason()) {
             case NOT_COORDINATOR,

@@ -3,7 +3,7 @@ package io.millrace.service.data;
 /**
  * The transaction that a produce request belongs to. Immutable.
  *
- * @param adds whether partitions become part of it by being written to (transaction version 2); otherwise the producer has
- *     added them before
+ * @param adds whether writing to a partition adds it to the transaction (transaction version 2); otherwise the producer
+ *     has already added it
  */
 public record TransactionScope(String transactionalId, boolean adds) {}

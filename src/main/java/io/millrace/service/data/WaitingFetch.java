@@ -13,12 +13,13 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 
 /**
- * One fetch from its first reading to its answer: reads, parks while there is too little, reads again from scratch when woken.
+ * One fetch from its first read to its response. It reads, parks while there is too little data, and reads again from
+ * scratch when woken.
  *
- * <p>Owned by the caller's context, where every step runs; only cold reads visit a worker meanwhile.
+ * <p>Owned by the caller's context, where every step runs except cold reads, which run on a worker.
  */
 final class WaitingFetch {
-    /** Kafka's consumers ask again at once after such an error: this keeps them from doing so a thousand times a second. */
+    /** Kafka consumers retry such errors immediately. This delay prevents a busy loop. */
     private static final long HOPELESS_NANOS = 500_000_000;
 
     private final FetchCommand command;
@@ -56,7 +57,7 @@ final class WaitingFetch {
         return promise.future();
     }
 
-    /** Reads, and answers or parks; on {@link #context}. */
+    /** Reads, then responds or parks. Runs on {@link #context}. */
     void read(boolean timeIsUp) {
         FetchPass pass = new FetchPass(command, lookup, nearer, tiered);
         if (pass.readHot()) {

@@ -8,21 +8,21 @@ import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * Which disks have little room left, as the {@link DiskWatch} saw it last. Thread-safe because what it shows is replaced as a whole.
- * While there is room everywhere, asking costs one comparison.
+ * The disks that are low on space, as of the last check by {@link DiskWatch}. Thread-safe because the view is replaced
+ * atomically. While no disk is low, a query costs one comparison.
  */
 public final class DiskReserve {
     private volatile View view = View.AMPLE;
     private final LongAdder refused = new LongAdder();
 
-    /** One partition, by the id of its topic. */
+    /** A partition, identified by topic ID. */
     record Place(TopicId topicId, int partition) {}
 
     /**
-     * All that is known. Immutable.
+     * The disks that are low on space. Immutable.
      *
-     * @param here by log directory
-     * @param atFollowers partitions that this node leads, where a follower in sync has little room
+     * @param here local disks, by log directory
+     * @param atFollowers the partitions led by this broker that have an in-sync follower low on space
      */
     private record View(Map<Path, DiskRoom> here, Map<Place, DiskRoom> atFollowers) {
         private static final View AMPLE = new View(Map.of(), Map.of());
@@ -34,13 +34,14 @@ public final class DiskReserve {
                 : new View(Map.copyOf(here), Map.copyOf(atFollowers));
     }
 
-    /** Whether there is little room anywhere; if not, there is no need to ask for each partition. */
-    @SuppressWarnings("ReferenceEquality") // There is one view of ample room, and this is asked for every produce.
+    /** Returns whether any disk is low on space. If not, callers can skip the per-partition checks. */
+    @SuppressWarnings(
+            "ReferenceEquality") // The view without low disks is a singleton, and this runs for every produce request.
     public boolean isScarce() {
         return view != View.AMPLE;
     }
 
-    /** The least room that a partition has, here or at a follower in sync; empty where it is ample. */
+    /** Returns the lowest free space for a partition, locally or on an in-sync follower; empty if none is low. */
     public Optional<DiskRoom> of(HostedPartition partition) {
         View now = view;
         DiskRoom here = now.here().get(partition.log().directory().getParent());
@@ -52,12 +53,12 @@ public final class DiskReserve {
         return Optional.of(away.pauseMs() > here.pauseMs() ? away : here);
     }
 
-    /** What is left in a log directory of this node; empty where it is ample. */
+    /** Returns the free space of a local log directory; empty if it is not low. */
     public Optional<DiskRoom> of(Path logDirectory) {
         return Optional.ofNullable(view.here().get(logDirectory));
     }
 
-    /** An append was refused to keep the disk free. */
+    /** Counts an append that was rejected to preserve free disk space. */
     public void countRefused() {
         refused.increment();
     }

@@ -3,35 +3,38 @@ package io.millrace.service.disk;
 import io.millrace.common.text.Amounts;
 
 /**
- * What is left of a disk on which little is left. Immutable.
+ * The free space of a disk that is low on space. Immutable.
  *
- * @param place for people, such as {@code /data of node 2}
- * @param minFreeBytes what is to be kept free there
+ * @param place a human-readable location, such as {@code /data of node 2}
+ * @param minFreeBytes the space to keep free on it
  */
 public record DiskRoom(String place, long usableBytes, long minFreeBytes) {
-    /** How many times of what is kept free must be left for nobody to be slowed down. */
+    /** Producers are throttled when free space is below this multiple of the minimum. */
     private static final int AMPLE = 2;
 
     private static final long LONGEST_PAUSE_MS = 1_000;
 
-    /** Whether producers feel anything of it. */
+    /** Returns whether free space is low enough to affect producers. */
     static boolean isLittle(long usableBytes, long minFreeBytes) {
         return minFreeBytes > 0 && usableBytes / AMPLE < minFreeBytes;
     }
 
-    /** Whether producers are refused, and not only slowed down. */
+    /** Returns whether producers are rejected rather than throttled. */
     public boolean refuses() {
         return usableBytes < minFreeBytes;
     }
 
-    /** How long a producer is to be quiet after a request: hardly at all where that begins, a second where it will be refused. */
+    /**
+     * Returns the throttle time per request, rising from almost zero at the throttling threshold to one second at the
+     * rejection threshold.
+     */
     public long pauseMs() {
         double used = (AMPLE * (double) minFreeBytes - usableBytes) / minFreeBytes;
         double share = Math.min(1, Math.max(0, used));
         return Math.round(share * share * LONGEST_PAUSE_MS);
     }
 
-    /** What is the matter and what to do, for a person. */
+    /** Returns a human-readable description of the problem and its remedy. */
     public String describe() {
         return place + " has " + megabytes(usableBytes) + " free, and disk.min.free.bytes reserves "
                 + megabytes(minFreeBytes)

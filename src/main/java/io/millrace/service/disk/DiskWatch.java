@@ -32,17 +32,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks every second what is left of the disks, shows it in the {@link DiskReserve}, and tells the leaders of copies that there is little
- * room for. Looks are on a worker, one at a time; what other nodes tell is in a concurrent map.
+ * Checks free disk space every second, publishes it in the {@link DiskReserve}, and notifies the leaders of follower
+ * replicas that are low on space. Checks run on a worker, one at a time; reports from other brokers are kept in a
+ * concurrent map.
  */
 public final class DiskWatch implements FigureSource {
     private static final Logger log = LoggerFactory.getLogger(DiskWatch.class);
 
     private static final long INTERVAL_MS = 1_000;
-    /** Share of a disk that is left. */
+    /** The free fraction at which a disk counts as nearly full. */
     private static final double NEARLY_FULL = 0.05;
 
-    /** What a node told so long ago does not hold any more: it has room again, or is gone. */
+    /** A broker's report expires after this time: it has free space again or is down. */
     private static final long BELIEVED_MS = 4_000;
 
     private final int nodeId;
@@ -62,9 +63,9 @@ public final class DiskWatch implements FigureSource {
     private record Heard(Shortage shortage, long atMs) {}
 
     /**
-     * A watch that has not begun.
+     * Creates the monitor without starting it.
      *
-     * @param minFreeBytes what is to be kept free now; 0 for nothing
+     * @param minFreeBytes supplies the current minimum free space; 0 for none
      */
     public DiskWatch(
             int nodeId,
@@ -86,9 +87,9 @@ public final class DiskWatch implements FigureSource {
     }
 
     /**
-     * Looks from now on.
+     * Starts the periodic checks.
      *
-     * @return how to end it
+     * @return an action that stops them
      */
     public Runnable start(Vertx vertx) {
         peers.serve(ShortageCall.KIND, shortage -> {
@@ -101,12 +102,15 @@ public final class DiskWatch implements FigureSource {
         return () -> vertx.cancelTimer(timer);
     }
 
-    /** What it sees. */
+    /** Returns the results of the checks. */
     public DiskReserve reserve() {
         return reserve;
     }
 
-    /** Whether the disk of a partition is nearly full, or producers are slowed down for it: then nothing is kept there that need not be. */
+    /**
+     * Returns whether a partition's disk is nearly full or its producers are throttled for space, in which case nothing
+     * optional is kept there.
+     */
     public boolean isCramped(HostedPartition partition) {
         Path path = partition.log().directory().getParent();
         return directories.stream()
@@ -117,7 +121,7 @@ public final class DiskWatch implements FigureSource {
 
     private void look() {
         if (!looking.compareAndSet(false, true)) {
-            return; // A disk hangs: what was seen last holds on.
+            return; // A disk is hung; keep the last result.
         }
         workers.run(this::lookAround)
                 .onSuccess(shortages -> shortages.forEach((leader, parts) ->
@@ -126,7 +130,7 @@ public final class DiskWatch implements FigureSource {
                 .onComplete(ended -> looking.set(false));
     }
 
-    /** What to tell to whom. */
+    /** Checks the disks and returns the reports to send, by leader. */
     private Map<Integer, List<Part>> lookAround() {
         directories = logs.directories();
         Map<Path, DiskRoom> here = new HashMap<>();
@@ -195,7 +199,7 @@ public final class DiskWatch implements FigureSource {
         return Optional.ofNullable(here.get(directory)).orElseThrow();
     }
 
-    /** Whom this node copies a partition from, in sync; nobody is slowed down for a copy that is left out anyway. */
+    /** Returns the leader if this broker is an in-sync follower. An out-of-sync replica must not throttle producers. */
     private Optional<Integer> leaderOf(HostedPartition partition, ClusterImage image) {
         return image.topic(partition.topicId())
                 .map(topic -> topic.partitions().get(partition.topicPartition().partition()))

@@ -11,12 +11,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A follower tells a leader that there is little room where it keeps its copies.
+ * The RPC with which a follower reports to a leader that its replicas are low on disk space.
  *
  * <pre>
- *  question: node int32, count int32, then directory UTF, usable int64, to be kept free int64, count int32, then topic id 2 x int64,
+ *  request:  node ID int32, count int32, then directory UTF, usable int64, min free int64, count int32, then topic ID 2 x int64,
  *            partition int32
- *  answer:   true
+ *  response: true
  * </pre>
  */
 final class ShortageCall {
@@ -27,14 +27,14 @@ final class ShortageCall {
 
     private ShortageCall() {}
 
-    /** What a node has little room for. Immutable. */
+    /** A broker's replicas that are low on disk space. Immutable. */
     record Shortage(int nodeId, List<Part> parts) {
         Shortage {
             parts = List.copyOf(parts);
         }
     }
 
-    /** Copies in one directory. Immutable. */
+    /** The replicas in one log directory. Immutable. */
     record Part(DiskRoom room, List<Place> copies) {
         Part {
             copies = List.copyOf(copies);

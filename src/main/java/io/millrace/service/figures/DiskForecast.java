@@ -4,12 +4,15 @@ import java.util.List;
 import java.util.OptionalDouble;
 import java.util.stream.Stream;
 
-/** How long log directories will last if they go on filling up as they did of late. Stateless. */
+/** Estimates when log directories will be full at their recent growth rate. Stateless. */
 public final class DiskForecast {
-    /** From then on a pace says something about the days to come. */
+    /** The history needed before a growth rate is extrapolated over days. */
     private static final long SETTLED_MS = 600_000;
 
-    /** A burst says nothing about the hours to come, but much about the next minutes: ten times of what was seen of it. */
+    /**
+     * The minimum history. A burst predicts minutes but not hours: it is extrapolated to ten times its observed
+     * duration.
+     */
     private static final long LEAST_MS = 60_000;
 
     private static final int AHEAD = 10;
@@ -21,9 +24,10 @@ public final class DiskForecast {
     private DiskForecast() {}
 
     /**
-     * By the last day where it is known, and by the last hour or minutes where those say that it goes faster now. Empty for one that is full.
+     * Estimates the hours left from the last day, if known, or from the last hour or minutes if they show faster
+     * growth. Empty for a full directory.
      *
-     * @param usableBytes at this moment: somebody may have made room since the last sample
+     * @param usableBytes the current free space, which may have grown since the last sample
      */
     public static OptionalDouble hoursLeft(NodeHistory history, int index, long usableBytes) {
         if (usableBytes < NOTHING_BYTES) {
@@ -35,7 +39,7 @@ public final class DiskForecast {
                 .min();
     }
 
-    /** The last samples, which cover so much time at least where there are enough. */
+    /** Returns the most recent samples that cover at least the given time, if there are enough. */
     static List<NodeSample> latest(List<NodeSample> samples, long coveredMs) {
         int first = samples.size() - 1;
         while (first > 0
@@ -46,11 +50,11 @@ public final class DiskForecast {
     }
 
     /**
-     * Hours until nothing is left in a directory; empty while it does not fill up, or too little of the past is known.
+     * Returns the hours until a directory is full; empty if it is not growing or the history is too short.
      *
      * @param samples oldest first
-     * @param index of the directory
-     * @param left bytes that are left now
+     * @param index the index of the directory
+     * @param left the current free bytes
      */
     static OptionalDouble hoursLeft(List<NodeSample> samples, int index, long left) {
         if (samples.isEmpty()) {

@@ -5,7 +5,7 @@ import io.millrace.metrics.FigureSource;
 import io.millrace.metrics.FlushMeter;
 import io.millrace.metrics.Latency;
 
-/** Group commits: their time, their bytes, the logs in them. Thread-safe because it reads adders. */
+/** Group commit metrics: duration, bytes and number of logs. Thread-safe because it reads adders. */
 public final class FlushFigures implements FigureSource {
     private final FlushMeter meter;
 

@@ -18,8 +18,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Lag of the groups that this node coordinates, under the names of kafka_exporter, and what they alert about, as of the latest round of looking at them.
- * A lag that is unknown has no sample. Thread-safe because it reads what is published.
+ * Lag and alert metrics of the groups that this broker coordinates, as of the latest monitoring round. Lag metrics use
+ * kafka_exporter's names. An unknown lag has no sample. Thread-safe because it reads published state.
  */
 public final class GroupFigures implements FigureSource {
     private final GroupInsight insight;
@@ -28,9 +28,9 @@ public final class GroupFigures implements FigureSource {
     private final int maxPartitions;
 
     /**
-     * Figures of groups.
+     * Creates the group metrics.
      *
-     * @param maxPartitions of all groups together with series of their own: those with the most lag
+     * @param maxPartitions the limit on partitions with their own series, across all groups; the highest lags are kept
      */
     public GroupFigures(
             GroupInsight insight, Supplier<UnavailablePartitions> unavailable, int maxGroups, int maxPartitions) {
@@ -58,10 +58,10 @@ public final class GroupFigures implements FigureSource {
         }
     }
 
-    /** A group in all partitions of a topic. */
+    /** A group's totals over all partitions of a topic. */
     private record OfTopic(String groupId, String topic, long lag, long committed, boolean lagKnown) {}
 
-    /** A group with what it is ranked by. */
+    /** A group with its sort keys. */
     private record Ranked(GroupSummary group, boolean hasMembers, long lag) {}
 
     @Override
@@ -119,7 +119,7 @@ public final class GroupFigures implements FigureSource {
                         !unknown.affect(topic)));
     }
 
-    /** Kinds without an alert are there with 0, so that a rule can tell "none" from "not known". */
+    /** Inactive alert kinds are exported as 0, so that an alerting rule can tell "none" from "unknown". */
     private void alerts(Exposition out) {
         Map<Kind, Long> standing =
                 insight.alerts().stream().collect(Collectors.groupingBy(GroupAlert::kind, Collectors.counting()));

@@ -22,8 +22,8 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * The most frequent keys among the last records of a partition that this node leads, found by reading them when somebody asks:
- * appends pay nothing for it. Thread-safe because one search at a time runs, on a worker, with a sketch of its own.
+ * Finds the most frequent keys among the latest records of a partition that this broker leads. The records are read on
+ * demand, so appends pay nothing. Thread-safe because one search runs at a time, on a worker, with its own sketch.
  */
 public final class KeyRanking {
     private static final int CHUNK_BYTES = 1 << 20;
@@ -39,10 +39,10 @@ public final class KeyRanking {
     }
 
     /**
-     * What was found. Immutable.
+     * The result of a search. Immutable.
      *
-     * @param withoutKey records that have none
-     * @param bytes that were read
+     * @param withoutKey the number of records without a key
+     * @param bytes the number of bytes read
      */
     public record Ranking(
             long fromOffset, long toOffset, long records, long withoutKey, long bytes, List<Counted<RecordKey>> keys) {}
@@ -98,7 +98,7 @@ public final class KeyRanking {
             long from = start();
             next = from;
             boolean more = true;
-            // The place of the start is a guess: with records of uneven size the bytes may be used up before the end.
+            // The start offset is an estimate: with uneven record sizes, the byte budget may run out before the end.
             while (more && next < end.offset() && bytes < 2L * maxBytes) {
                 Outcome<RecordSlice> read = hosted.log().read(next, CHUNK_BYTES, end, true);
                 if (!(read instanceof Outcome.Done<RecordSlice> done)) {
@@ -143,7 +143,7 @@ public final class KeyRanking {
                 RecordBatch batch = new RecordBatch().wrap(into, position);
                 int sizeBytes = batch.sizeBytes();
                 if (sizeBytes < RecordBatch.HEADER_BYTES || position + sizeBytes > into.limit()) {
-                    break; // Cut off by the bound of the read: it comes with the next one.
+                    break; // Partial batch at the read limit; the next read returns it.
                 }
                 if (!batch.isControl()) {
                     keys(batch);

@@ -21,15 +21,15 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The replicas on this node, as people look at them. Thread-safe because it reads what partitions publish. */
+/** Describes this broker's replicas for operators. Thread-safe because it reads state that partitions publish. */
 public final class LocalReplicas {
     private final PartitionDirectory directory;
     private final BlockingPool coldReads;
 
     /**
-     * Looks at hosted partitions.
+     * Creates a view of the hosted partitions.
      *
-     * @param coldReads pool for questions to the file system
+     * @param coldReads the pool for file system calls
      */
     public LocalReplicas(PartitionDirectory directory, BlockingPool coldReads) {
         this.directory = directory;
@@ -39,8 +39,8 @@ public final class LocalReplicas {
     /**
      * One replica. Immutable.
      *
-     * @param serves whether clients are answered from it: it is the leader's
-     * @param traffic of clients since this node hosts it
+     * @param serves whether it is the leader and serves clients
+     * @param traffic client traffic since this broker began hosting it
      */
     public record Replica(
             int partition,
@@ -54,9 +54,9 @@ public final class LocalReplicas {
             Counts traffic) {}
 
     /**
-     * Partitions in a log directory that clients write to here, and cannot, by name.
+     * Returns the names of the partitions in a log directory that this broker leads and clients cannot write to.
      *
-     * @param full whether there is no room for anybody, so that nobody need have tried
+     * @param full whether the directory is full, so that partitions count even without a failed write
      */
     public List<String> unwritable(Path logDirectory, boolean full) {
         return directory.all().stream()
@@ -68,7 +68,7 @@ public final class LocalReplicas {
                 .toList();
     }
 
-    /** What is known to be damaged here and what to do about it, as sentences, by the names of partitions. */
+    /** Returns a description and remedy for each known local corruption, by partition name. */
     public SortedMap<String, String> damaged() {
         SortedMap<String, String> found = new TreeMap<>();
         for (HostedPartition hosted : directory.all()) {
@@ -81,7 +81,7 @@ public final class LocalReplicas {
         return found;
     }
 
-    /** The replicas of a topic that are here, by partition. */
+    /** Returns the local replicas of a topic, by partition. */
     public List<Replica> of(TopicRegistration topic) {
         List<Replica> found = new ArrayList<>();
         for (int partition = 0; partition < topic.partitions().size(); partition++) {
@@ -104,7 +104,7 @@ public final class LocalReplicas {
                 hosted.traffic().counts());
     }
 
-    /** How much is in the partitions of a topic that are led here. */
+    /** Returns the amount of data in the topic's partitions that this broker leads. */
     public RecordAmount held(TopicRegistration topic) {
         return of(topic).stream()
                 .filter(Replica::serves)
@@ -113,7 +113,7 @@ public final class LocalReplicas {
                 .reduce(RecordAmount.NONE, RecordAmount::plus);
     }
 
-    /** How much of them is in the object store and no more on the disks. */
+    /** Returns how much of that data is only in remote storage. */
     public RecordAmount onlyInStore(TopicRegistration topic) {
         RecordAmount all = RecordAmount.NONE;
         for (int partition = 0; partition < topic.partitions().size(); partition++) {
@@ -131,7 +131,7 @@ public final class LocalReplicas {
         return all;
     }
 
-    /** What retention would take of them if settings were others, and would leave now. */
+    /** Returns the data that retention would delete with the proposed config but keeps with the current one. */
     public Future<RecordAmount> expiring(TopicRegistration topic, TopicConfig now, TopicConfig then) {
         return coldReads.run(() -> {
             RecordAmount all = RecordAmount.NONE;
@@ -157,7 +157,7 @@ public final class LocalReplicas {
         }
     }
 
-    /** The segments of a replica that is here, oldest first. */
+    /** Returns the segments of a local replica, oldest first. */
     public Future<Outcome<List<SegmentFacts>>> segments(TopicRegistration topic, int partition) {
         Optional<HostedPartition> hosted = directory.find(topic.id(), partition);
         if (hosted.isEmpty()) {

@@ -11,7 +11,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** From when the records are that are led here. Thread-safe because it reads what logs publish. */
+/**
+ * Timestamp statistics of the partitions that this broker leads. Thread-safe because it reads state that logs publish.
+ */
 public final class LogTimes {
     private final PartitionDirectory directory;
     private final BlockingPool coldReads;
@@ -21,7 +23,7 @@ public final class LogTimes {
         this.coldReads = coldReads;
     }
 
-    /** The first and the last timestamp of something. Immutable. */
+    /** A range from the first to the last timestamp. Immutable. */
     public record Span(long fromMs, long toMs) {
         private Span with(Span other) {
             return new Span(Math.min(fromMs, other.fromMs), Math.max(toMs, other.toMs));
@@ -36,7 +38,7 @@ public final class LogTimes {
                 .toList();
     }
 
-    /** The span of a topic's records here; empty where there are none. */
+    /** Returns the time span of a topic's records on this broker; empty if there are none. */
     public Future<Optional<Span>> span(TopicRegistration topic) {
         return coldReads.run(() ->
                 led(topic).stream().flatMap(hosted -> span(hosted).stream()).reduce(Span::with));
@@ -51,7 +53,7 @@ public final class LogTimes {
         }
     }
 
-    /** How many records are in each stretch of time from {@code fromMs} on. */
+    /** Returns the record count of each time bucket, starting at {@code fromMs}. */
     public Future<long[]> volume(TopicRegistration topic, long fromMs, long bucketMs, int buckets) {
         return coldReads.run(() -> {
             long[] counts = new long[buckets];

@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The past of a node, so that a chart has one when it is opened: the last hour in steps of five seconds, the last day in steps of
- * two minutes, and the rates of this moment. Samples are taken on a worker, one at a time; readers see what was published.
+ * The broker's metrics history for charts: the last hour at five-second resolution, the last day at two-minute
+ * resolution, and the current rates. Samples are taken on a worker, one at a time; readers see published values.
  */
 public final class NodeHistory {
     private static final Logger log = LoggerFactory.getLogger(NodeHistory.class);
@@ -35,7 +35,7 @@ public final class NodeHistory {
     private final PartitionRates rates = new PartitionRates();
     private final SampleRing hour = new SampleRing(STEPS, STEP_MS);
     private final SampleRing day = new SampleRing(STEPS, STEP_MS * STEPS_OF_LONG_STEP);
-    /** Whether a sample is being taken: whoever takes it owns everything below and the windows. */
+    /** Set while a sample is being taken. The sampler owns the fields below and the windows. */
     private final AtomicBoolean sampling = new AtomicBoolean();
 
     private long sampled;
@@ -57,9 +57,9 @@ public final class NodeHistory {
     }
 
     /**
-     * Takes samples from now on.
+     * Starts sampling.
      *
-     * @return how to end it
+     * @return an action that stops it
      */
     public Runnable start(Vertx vertx) {
         sampleOnWorker();
@@ -69,7 +69,7 @@ public final class NodeHistory {
 
     private void sampleOnWorker() {
         if (!sampling.compareAndSet(false, true)) {
-            return; // A disk hangs: better no sample than a queue of them.
+            return; // A disk is hung; skip the sample instead of queuing it.
         }
         workers.run(this::sample)
                 .onFailure(failure -> log.debug("Failed to sample broker metrics", failure))

@@ -2,7 +2,7 @@ package io.millrace.service.figures;
 
 import java.util.function.Supplier;
 
-/** Everything that people may want to see of this node beside its metrics. Immutable; its parts are thread-safe. */
+/** The diagnostic views of this broker, other than its exported metrics. Immutable; its parts are thread-safe. */
 public record NodeInsight(
         NodeTotals totals,
         NodeHistory history,

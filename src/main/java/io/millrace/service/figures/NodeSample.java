@@ -4,11 +4,11 @@ import io.millrace.metrics.Traffic.Counts;
 import java.util.List;
 
 /**
- * What was seen of a node at one moment. Immutable.
+ * A sample of a broker's metrics. Immutable.
  *
- * @param traffic of clients since the start
- * @param produceP99Ms of the time since the sample before
- * @param usableBytes left in each log directory, in their order
+ * @param traffic client traffic since startup
+ * @param produceP99Ms measured since the previous sample
+ * @param usableBytes the free space of each log directory, in order
  */
 public record NodeSample(
         long timeMs,

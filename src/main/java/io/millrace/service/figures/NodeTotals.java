@@ -6,7 +6,7 @@ import io.millrace.metrics.Traffic.Counts;
 import io.millrace.partition.HostedPartition;
 import io.millrace.partition.PartitionDirectory;
 
-/** The few figures of a node that people look at first. Thread-safe because it reads what others publish. */
+/** A broker's key metrics. Thread-safe because it reads published state. */
 public final class NodeTotals {
     private final PartitionDirectory partitions;
     private final RequestMeters requests;
@@ -18,7 +18,7 @@ public final class NodeTotals {
         this.flushes = flushes;
     }
 
-    /** Everything that went in and out of all partitions. */
+    /** Returns the total inbound and outbound traffic of all partitions. */
     public Counts traffic() {
         Counts all = Counts.NONE;
         for (HostedPartition partition : partitions.all()) {
@@ -36,12 +36,12 @@ public final class NodeTotals {
         return bytes;
     }
 
-    /** The time below which 99 of 100 requests to an API were answered since the start, in ms; 0 when there were none. */
+    /** Returns the p99 latency of an API since startup, in ms; 0 if there were no requests. */
     public double p99Ms(String api) {
         return requests.latency(api).quantileMs(0.99);
     }
 
-    /** The same of group commits. */
+    /** Returns the p99 latency of group commits, in ms. */
     public double flushP99Ms() {
         return flushes.latency().quantileMs(0.99);
     }

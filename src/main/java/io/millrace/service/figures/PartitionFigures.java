@@ -15,11 +15,11 @@ import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
 /**
- * Topics and partitions under the names of kafka_exporter, and of Kafka's own figures of a partition. Thread-safe because it reads
- * what is published.
+ * Topic and partition metrics, named as in kafka_exporter and Kafka's own partition metrics. Thread-safe because it
+ * reads published state.
  *
- * <p>Each is said by one node, so that a sum over the nodes is right: a partition by its leader, the number of brokers and of the
- * partitions of topics by the controller.
+ * <p>Exactly one broker exports each series, so that sums across brokers are correct: the leader exports a partition,
+ * and the controller exports the broker count and the partition counts of topics.
  */
 public final class PartitionFigures implements FigureSource {
     private final ClusterView cluster;
@@ -30,9 +30,10 @@ public final class PartitionFigures implements FigureSource {
     private final int maxSeries;
 
     /**
-     * Figures of the partitions that this node leads.
+     * Creates the metrics of the partitions that this broker leads.
      *
-     * @param maxSeries partitions, and topics, with series of their own: those with something wrong, then those with most traffic
+     * @param maxSeries the limit on partitions, and on topics, with their own series; unhealthy ones come first, then
+     *     the busiest
      */
     public PartitionFigures(
             ClusterView cluster,
@@ -49,7 +50,7 @@ public final class PartitionFigures implements FigureSource {
         this.maxSeries = maxSeries;
     }
 
-    /** A partition that is led here. */
+    /** A partition that this broker leads. */
     private record Led(String topic, PartitionRegistration partition, IsrState isr, HostedPartition hosted) {
         int trouble() {
             return (isr.underMinIsr() ? 2 : 0) + (isr.underReplicated() ? 1 : 0);

@@ -3,7 +3,10 @@ package io.millrace.service.figures;
 import io.millrace.partition.PartitionVerticles;
 import java.util.List;
 
-/** The verticle instances that own partitions, and what waits for them. Thread-safe as {@link PartitionVerticles} is. */
+/**
+ * Describes the verticle instances that own partitions, and their queues. Thread-safe because {@link
+ * PartitionVerticles} is.
+ */
 public final class PartitionInstances {
     private final PartitionVerticles verticles;
 
@@ -16,7 +19,7 @@ public final class PartitionInstances {
         return verticles.partitionsOfOwners();
     }
 
-    /** How many partitions would have another owner if there were so many instances. */
+    /** Returns how many partitions would change owner with {@code count} instances. */
     public int movingAt(int count) {
         return verticles.movingAt(count);
     }

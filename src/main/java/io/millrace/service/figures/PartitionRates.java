@@ -9,24 +9,24 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * How much went in and out of the partitions and topics of this node between the last two looks. Thread-safe for one looker and any
- * readers because results are published as immutable values.
+ * The throughput of this broker's partitions and topics between the last two samples. Thread-safe for one sampler and
+ * any number of readers, because results are published as immutable values.
  */
 public final class PartitionRates {
     private static final int MAX_PARTITIONS = 100;
 
     private volatile List<Rate> hottest = List.of();
     private volatile Map<String, Rate> topics = Map.of();
-    /** Counts at the last look. Confined to the looker. */
+    /** The counts at the last sample. Confined to the sampler. */
     private Map<HostedPartition, Counts> before = new HashMap<>();
 
     private long lookedNanos;
     private boolean looked;
 
     /**
-     * What went through in a second. Immutable.
+     * Throughput per second. Immutable.
      *
-     * @param partition -1 for all of a topic that are here
+     * @param partition -1 for the total of a topic's local partitions
      */
     public record Rate(String topic, int partition, double recordsIn, double bytesIn, double bytesOut) {
         public static final int ALL = -1;
@@ -41,7 +41,7 @@ public final class PartitionRates {
         }
     }
 
-    /** Looks again; returns the counts of all partitions together. */
+    /** Takes a sample and returns the total counts of all partitions. */
     Counts look(List<HostedPartition> partitions, long nowNanos) {
         double seconds = Math.max(1, nowNanos - lookedNanos) / 1e9;
         Map<HostedPartition, Counts> now = new HashMap<>();
@@ -52,7 +52,7 @@ public final class PartitionRates {
             Counts counts = partition.traffic().counts();
             now.put(partition, counts);
             all = all.plus(counts);
-            Counts old = before.getOrDefault(partition, Counts.NONE); // One that is new has counted from nothing.
+            Counts old = before.getOrDefault(partition, Counts.NONE); // A new partition counts from zero.
             if (looked && counts.bytes() > old.bytes()) {
                 Rate rate = rate(partition, old, counts, seconds);
                 rates.add(rate);

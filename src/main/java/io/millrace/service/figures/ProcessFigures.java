@@ -11,7 +11,7 @@ import java.lang.management.MemoryUsage;
 import java.lang.management.RuntimeMXBean;
 import java.lang.management.ThreadMXBean;
 
-/** The Java process: memory, collections, threads, processor time. Thread-safe because it only asks the JVM. */
+/** JVM process metrics: memory, GC, threads and CPU time. Thread-safe because it only queries the JVM. */
 public final class ProcessFigures implements FigureSource {
     @Override
     public void addTo(Exposition out) {
@@ -37,7 +37,7 @@ public final class ProcessFigures implements FigureSource {
                         .sample(spent.toMillis() / 1e3));
     }
 
-    /** As Prometheus' own clients name them. */
+    /** Uses the same names as the Prometheus client libraries. */
     private static void files(Exposition out) {
         if (ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix) {
             out.gauge("process_open_fds", "Number of open file descriptors").sample(unix.getOpenFileDescriptorCount());

@@ -4,7 +4,10 @@ import io.millrace.metrics.Exposition;
 import io.millrace.metrics.FigureSource;
 import java.util.List;
 
-/** What waits for the owners of partitions, and how partitions are spread over them. Thread-safe because it reads counts. */
+/**
+ * Metrics on the queues of partition owners and the distribution of partitions across them. Thread-safe because it
+ * reads counters.
+ */
 public final class QueueFigures implements FigureSource {
     private final PartitionInstances instances;
 

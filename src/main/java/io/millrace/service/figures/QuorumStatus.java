@@ -7,10 +7,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Which registered nodes this node is connected to. Without a majority the metadata cannot change, so it goes on listing dead brokers as
- * active, as leaders and as ISR members: whatever reports health checks this first. Immutable.
+ * The registered brokers that this broker is connected to. Without a quorum the metadata cannot change, so it keeps
+ * listing dead brokers as active, as leaders and as ISR members. Health reporting must check this first. Immutable.
  *
- * @param connected node IDs in ascending order, this node included
+ * @param connected node IDs in ascending order, including this broker's
  * @param unreachable the other registered node IDs, in ascending order
  */
 public record QuorumStatus(List<Integer> connected, List<Integer> unreachable) {
@@ -19,7 +19,7 @@ public record QuorumStatus(List<Integer> connected, List<Integer> unreachable) {
         unreachable = List.copyOf(unreachable);
     }
 
-    /** The status of a node that is connected to the given members. */
+    /** The status of a broker that is connected to the given members. */
     public static QuorumStatus of(ClusterImage image, Set<Integer> members) {
         Map<Boolean, List<Integer>> nodes =
                 image.brokers().keySet().stream().sorted().collect(Collectors.partitioningBy(members::contains));
@@ -30,17 +30,17 @@ public record QuorumStatus(List<Integer> connected, List<Integer> unreachable) {
         return !unreachable.isEmpty() && connected.size() <= unreachable.size();
     }
 
-    /** Whether a node is the active controller. There is none without a quorum. */
+    /** Whether a broker is the active controller. There is none without a quorum. */
     public boolean isController(ClusterImage image, int nodeId) {
         return !isLost() && image.controllerId() == nodeId;
     }
 
-    /** Whether a node reports cluster-wide metrics and sends alerts: the controller does, or else the survivor with the lowest ID. */
+    /** Whether a broker reports cluster-wide metrics and sends alerts: the controller does, or else the survivor with the lowest ID. */
     public boolean isReporter(ClusterImage image, int nodeId) {
         return isLost() ? connected.indexOf(nodeId) == 0 : image.controllerId() == nodeId;
     }
 
-    /** Brokers that the metadata lists as active and that this node is connected to. */
+    /** Brokers that the metadata lists as active and that this broker is connected to. */
     long activeBrokers(ClusterImage image) {
         return image.brokers().values().stream()
                 .filter(broker -> broker.active() && !unreachable.contains(broker.nodeId()))

@@ -4,10 +4,10 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
 /**
- * The key of records as a ranking keeps it: of a long one only the beginning and a checksum of the whole. Immutable by
- * convention: nobody moves or writes the buffer.
+ * A record key as stored in a ranking. A long key is reduced to a prefix and a checksum of the whole key. Immutable by
+ * convention: the buffer's position and content are never changed.
  *
- * @param bytes what is kept; the last four are the checksum where it is cut
+ * @param bytes the stored bytes; for a truncated key, the last four are the checksum
  */
 public record RecordKey(ByteBuffer bytes, boolean cut) {
     private static final int MAX_BYTES = 512;
@@ -26,7 +26,7 @@ public record RecordKey(ByteBuffer bytes, boolean cut) {
         return new RecordKey(kept.putInt((int) checksum.getValue()).flip(), true);
     }
 
-    /** What is left of the key itself. */
+    /** Returns the stored key bytes, without the checksum. */
     public ByteBuffer prefix() {
         return cut ? bytes.slice(0, bytes.limit() - Integer.BYTES) : bytes.duplicate();
     }

@@ -17,8 +17,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Replicas, in-sync sets and the controller's view. Thread-safe because it consists of adders and reads what others publish; told
- * of images to count changes of in-sync sets.
+ * Replica, ISR and controller metrics. Listens to metadata images to count ISR changes. Thread-safe because it uses
+ * adders and reads published state.
  */
 public final class ReplicaFigures implements FigureSource, ImageListener {
     private final ClusterView cluster;
@@ -69,7 +69,7 @@ public final class ReplicaFigures implements FigureSource, ImageListener {
                 elections.increment();
             }
             if (controller && now.hasLeader() && !old.isr().contains(now.leader())) {
-                uncleanElections.increment(); // Only an order of an admin client makes such a leader.
+                uncleanElections.increment(); // Only an explicit admin request elects such a leader.
             }
         }
     }
@@ -120,7 +120,7 @@ public final class ReplicaFigures implements FigureSource, ImageListener {
                 .sample(counts.reassigning());
     }
 
-    /** Reported by one node only, so that a sum over the nodes is right. */
+    /** Reported by only one broker, so that a sum across brokers is correct. */
     private void controllerFamilies(Exposition out, ClusterImage image, ReplicaCounts counts, QuorumStatus status) {
         boolean reports = status.isReporter(image, nodeId);
         String prefix = "kafka_controller_kafkacontroller_";

@@ -8,16 +8,16 @@ import java.util.List;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 
-/** Requests of Kafka clients by API, and their connections. Thread-safe because it reads adders. */
+/** Metrics of Kafka client requests, by API, and of client connections. Thread-safe because it reads adders. */
 public final class RequestFigures implements FigureSource {
     private final RequestMeters requests;
     private final IntSupplier connections;
     private final LongSupplier requestBytes;
 
     /**
-     * Figures of the sockets.
+     * Creates the request metrics.
      *
-     * @param requestBytes held by requests that arrive or wait for their answer
+     * @param requestBytes the memory held by requests that are being received or are awaiting a response
      */
     public RequestFigures(RequestMeters requests, IntSupplier connections, LongSupplier requestBytes) {
         this.requests = requests;

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 
 /**
- * The last samples of a node. Thread-safe for one writer and any readers because places are published one by one; a reader that
- * is overtaken by the writer misses the oldest sample.
+ * A ring buffer of a broker's latest samples. Thread-safe for one writer and any number of readers because slots are
+ * published individually; a reader that the writer overtakes misses the oldest sample.
  */
 public final class SampleRing {
     private final AtomicReferenceArray<NodeSample> places;
@@ -22,14 +22,14 @@ public final class SampleRing {
         return intervalMs;
     }
 
-    /** Adds a sample, in the place of the oldest one if there is no other. */
+    /** Adds a sample, overwriting the oldest one if the ring is full. */
     public void add(NodeSample sample) {
         long number = written;
         places.set((int) (number % places.length()), sample);
         written = number + 1;
     }
 
-    /** The samples there are, oldest first. */
+    /** Returns all samples, oldest first. */
     public List<NodeSample> all() {
         long end = written;
         List<NodeSample> found = new ArrayList<>();

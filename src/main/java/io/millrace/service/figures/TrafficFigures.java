@@ -13,17 +13,17 @@ import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 
 /**
- * Records, bytes and requests by topic, and logs by partition for the hottest partitions. Thread-safe because it reads what
- * partitions publish.
+ * Record, byte and request metrics by topic, and log metrics for the busiest partitions. Thread-safe because it reads
+ * state that partitions publish.
  */
 public final class TrafficFigures implements FigureSource {
     private final PartitionDirectory partitions;
     private final int maxPartitions;
 
     /**
-     * Figures of the hosted partitions.
+     * Creates the metrics of the hosted partitions.
      *
-     * @param maxPartitions with series of their own; topics have at most twenty times as many
+     * @param maxPartitions the limit on partitions with their own series; the limit on topics is twenty times that
      */
     public TrafficFigures(PartitionDirectory partitions, int maxPartitions) {
         this.partitions = partitions;

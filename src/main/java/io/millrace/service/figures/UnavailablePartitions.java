@@ -10,7 +10,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Predicate;
 
-/** Partitions without a leader that this node can reach. Their end offsets are unknown, and so is any lag in them. Immutable. */
+/** Partitions without a leader that this broker can reach. Their end offsets are unknown, and so is any lag in them. Immutable. */
 public final class UnavailablePartitions {
     public static final UnavailablePartitions NONE = new UnavailablePartitions(Map.of());
 

@@ -17,8 +17,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has the coordinators forget the offsets committed for topics that are deleted. What a coordinator keeps because it is not
- * there at that moment is never shown for a topic of the same name, and expires. Owned by whoever publishes images; they do not wait for it.
+ * Makes the coordinators delete the committed offsets of deleted topics. Offsets that remain because a coordinator is
+ * unavailable are never returned for a new topic of the same name, and eventually expire. Owned by the image publisher,
+ * which does not wait for it.
  */
 public final class DeletedTopicOffsets implements ImageListener {
     private static final Logger log = LoggerFactory.getLogger(DeletedTopicOffsets.class);

@@ -8,7 +8,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 
 /**
- * Publishes on the event bus what happens to groups, for whoever listens on any node. Thread-safe because it has no state.
+ * Publishes group events on the event bus, for listeners on any broker. Stateless and thread-safe.
  *
  * <pre>
  *  rebalance: {"group", "generation", "began_ms", "took_ms", "members", "reasons": [], "trouble"}

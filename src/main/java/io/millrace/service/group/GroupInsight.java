@@ -11,26 +11,31 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 
-/** What people want to know of the groups that this node coordinates. Thread-safe in every implementation. */
+/**
+ * Lag, rebalance history and alerts of the groups that this broker coordinates. Implementations must be thread-safe.
+ */
 public interface GroupInsight {
-    /** Event bus address of every rebalance, as JSON: what {@code GroupEvents} writes. */
+    /** The event bus address for rebalances, in the JSON format of {@code GroupEvents}. */
     String REBALANCES = "millrace.groups.rebalances";
 
-    /** Event bus address of alerts that are raised or cleared, as JSON: what {@code GroupEvents} writes. */
+    /** The event bus address for raised and cleared alerts, in the JSON format of {@code GroupEvents}. */
     String ALERTS = "millrace.groups.alerts";
 
-    /** A group with its lag, looked at now; refused with NOT_COORDINATOR where another node coordinates it. */
+    /** Returns a group's current lag, or NOT_COORDINATOR if another broker coordinates it. */
     Future<Outcome<GroupLag>> lag(String groupId);
 
-    /** The latest rebalances of a group; refused with NOT_COORDINATOR where another node coordinates it. */
+    /** Returns a group's recent rebalances, or NOT_COORDINATOR if another broker coordinates it. */
     Future<Outcome<RebalanceHistory.Reply>> history(String groupId);
 
-    /** How the lag of a group in some topics went at the latest rounds of looking; empty where another node coordinates it. */
+    /**
+     * Returns a group's lag in the given topics over the recent monitoring rounds; empty if another broker coordinates
+     * it.
+     */
     Future<LagCourse> course(String groupId, int mostPartitions, Predicate<String> topics);
 
-    /** The groups that this node coordinates, by ID, each as of its latest check. A live view; a new group is missing until its first check. */
+    /** The groups that this broker coordinates, by ID, each as of its latest check. A live view; a new group is missing until its first check. */
     Map<String, GroupSummary> latest();
 
-    /** Alerts that are raised now, as of the latest round of looking. */
+    /** Returns the active alerts as of the latest monitoring round. */
     List<GroupAlert> alerts();
 }

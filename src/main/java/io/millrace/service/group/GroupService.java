@@ -5,16 +5,16 @@ import io.millrace.coordinator.group.command.GroupCommand;
 import io.millrace.coordinator.group.command.ListGroups;
 import io.vertx.core.Future;
 
-/** Consumer groups and their offsets, as far as this node coordinates them. */
+/** Operations on the consumer groups that this broker coordinates, and on their offsets. */
 public interface GroupService {
     /**
-     * Has the group's coordinator decide a command, which names the same group.
+     * Submits a command to the group's coordinator. The command must name the same group.
      *
-     * @return the answer, once everything it rests on is committed; refused with NOT_COORDINATOR when another node
-     *     coordinates the group. A join or a sync may take as long as its group's rebalance
+     * @return the result, once the state it depends on is committed; NOT_COORDINATOR if another broker coordinates the
+     *     group. A join or sync may take as long as the rebalance
      */
     <R> Future<Outcome<R>> submit(String groupId, GroupCommand<R> command);
 
-    /** The groups that this node coordinates; refused while some of them are being loaded. */
+    /** Lists the groups that this broker coordinates. Fails while any shard is loading. */
     Future<Outcome<ListGroups.Reply>> list(ListGroups command);
 }

@@ -30,7 +30,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Monitors the groups that this node coordinates, in {@linkplain WatchRound rounds} of bounded cost, and reports alerts and
+ * Monitors the groups that this broker coordinates, in {@linkplain WatchRound rounds} of bounded cost, and reports alerts and
  * rebalances to the log and the event bus.
  *
  * <p>Rounds and their state are confined to a worker thread. Results are published through a volatile field and a concurrent map,
@@ -84,7 +84,7 @@ public final class GroupWatch implements GroupInsight {
         this.monitored = new MonitoredGroups(rules, maxTrackedWeight, events::rebalance);
     }
 
-    /** Starts the rounds and serves other nodes; returns at once, because a node can run without either. */
+    /** Starts the rounds and serves other brokers; returns at once, because a broker can run without either. */
     public void start(int intervalMs) {
         DeploymentOptions options = new DeploymentOptions()
                 .setThreadingModel(ThreadingModel.WORKER)

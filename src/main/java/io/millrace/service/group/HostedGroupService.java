@@ -17,7 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Finds the shard that coordinates a group on this node. Thread-safe because it has no mutable state. */
+/** Routes requests to the local shard that coordinates a group. Thread-safe because it has no mutable state. */
 public final class HostedGroupService implements GroupService {
     private final CoordinatorDirectory<GroupEvent> shards;
     private final ClusterView cluster;

@@ -9,16 +9,14 @@ import io.millrace.coordinator.group.shared.ConsumerTimings;
 import io.vertx.core.Future;
 import java.util.function.Function;
 
-/**
- * Timings of groups by the latest image, for their coordinators. Thread-safe.
- */
+/** Supplies coordinators with the group timing configs of the latest metadata image. Thread-safe. */
 public final class ImageGroupTimings implements ConsumerTimings, ImageListener {
     private final EffectiveGroupConfigs<GroupOverrides> timings;
 
     /**
-     * The timings that hold before the first image.
+     * Starts with the timings that apply before the first image.
      *
-     * @param startup what this node was started with
+     * @param startup this broker's static config
      */
     public ImageGroupTimings(BrokerConfig startup) {
         this.timings = new EffectiveGroupConfigs<>(startup, Function.identity());

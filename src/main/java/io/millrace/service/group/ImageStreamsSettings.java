@@ -10,16 +10,14 @@ import io.millrace.coordinator.group.shared.StreamsRules;
 import io.millrace.coordinator.group.shared.StreamsSettings;
 import io.vertx.core.Future;
 
-/**
- * Settings of streams groups by the latest image. Thread-safe.
- */
+/** The streams group configs of the latest metadata image. Thread-safe. */
 public final class ImageStreamsSettings implements StreamsSettings, ImageListener {
     private final EffectiveGroupConfigs<StreamsRules> settings;
 
     /**
-     * Knows no group yet.
+     * Starts without any group configs.
      *
-     * @param startup what this node was started with
+     * @param startup this broker's static config
      */
     public ImageStreamsSettings(BrokerConfig startup) {
         this.settings = new EffectiveGroupConfigs<>(startup, ImageStreamsSettings::rules);

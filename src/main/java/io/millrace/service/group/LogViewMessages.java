@@ -12,16 +12,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The question of a coordinator to the leaders of partitions how their logs look around the positions of groups.
+ * The RPC with which a coordinator queries partition leaders for the state of their logs at the groups' committed
+ * offsets.
  *
  * <pre>
- *  question: count int32, then topic UTF, partition int32, offset int64
- *  answer:   count int32, then known bool and, if so, log start, last stable, high watermark int64, unread bool and, if so,
+ *  request:  count int32, then topic UTF, partition int32, offset int64
+ *  response: count int32, then known bool and, if so, log start, last stable, high watermark int64, unread bool and, if so,
  *            timestamp int64, expiry optional int64, spare bytes optional int64
  * </pre>
  */
 final class LogViewMessages {
-    /** Of a group that has committed nothing there. */
+    /** The offset of a group that has not committed in the partition. */
     static final long NO_OFFSET = -1;
 
     private static final int MAX_PLACES = 1_000_000;
@@ -31,7 +32,7 @@ final class LogViewMessages {
 
     private LogViewMessages() {}
 
-    /** A position in a partition. */
+    /** An offset in a partition. */
     record Place(TopicPartition partition, long offset) {}
 
     private static int count(DataInput in) throws IOException {

@@ -28,8 +28,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks at the logs around the positions of groups: at those that this node leads itself, at the others through their leaders.
- * Thread-safe because it has no mutable state.
+ * Inspects logs at the committed offsets of groups: directly for partitions that this broker leads, and through their
+ * leaders for the others. Thread-safe because it has no mutable state.
  */
 public final class LogViews {
     private static final Logger log = LoggerFactory.getLogger(LogViews.class);
@@ -51,12 +51,12 @@ public final class LogViews {
         this.peers = peers;
     }
 
-    /** Answers such questions of other nodes from now on. */
+    /** Starts serving requests from other brokers. */
     Future<Void> serve() {
         return peers.serve(LogViewMessages.KIND, places -> lookHere(places).map(Outcome::done));
     }
 
-    /** The logs around these positions; those that nobody could look at are missing. Never fails. */
+    /** Returns the state of the logs at these offsets, omitting unavailable ones. Never fails. */
     Future<Map<PositionView, LogView>> around(List<PositionView> positions) {
         Map<Integer, List<PositionView>> byLeader = new LinkedHashMap<>();
         for (PositionView position : positions) {
@@ -71,7 +71,7 @@ public final class LogViews {
         return Future.all(asked).map(unused -> views);
     }
 
-    /** Where logs end for readers; those that nobody could look at are missing. Never fails. */
+    /** Returns the end offsets visible to consumers, omitting unavailable partitions. Never fails. */
     public Future<Map<TopicPartition, Long>> ends(List<TopicPartition> partitions) {
         List<PositionView> positions = partitions.stream()
                 .map(partition -> new PositionView(TopicId.ZERO, partition, Optional.empty(), Optional.empty()))
@@ -90,7 +90,7 @@ public final class LogViews {
                 .isPresent();
     }
 
-    /** Whether the records of a partition come from another cluster. */
+    /** Returns whether a partition is mirrored from another cluster. */
     boolean isMirror(TopicPartition partition) {
         ClusterImage image = cluster.image();
         return image.topic(partition.topic())
@@ -122,7 +122,7 @@ public final class LogViews {
                 }
                 positions.forEach(position -> views.compute(position, (same, before) -> found.get(place(position))));
             }
-            return null; // A leader that does not answer leaves its partitions unknown in this round.
+            return null; // If a leader does not respond, its partitions stay unknown in this round.
         });
     }
 
@@ -132,7 +132,7 @@ public final class LogViews {
                 position.committed().map(CommittedOffset::offset).orElse(LogViewMessages.NO_OFFSET));
     }
 
-    /** In the order of the places; empty for what this node does not lead. */
+    /** Returns results in request order; empty for partitions that this broker does not lead. */
     private Future<List<Optional<LogView>>> lookHere(List<LogViewMessages.Place> places) {
         return coldReads.run(() -> places.stream().map(this::look).toList());
     }
@@ -149,7 +149,7 @@ public final class LogViews {
         PartitionSnapshot snapshot = hosted.snapshot();
         long stable = snapshot.lastStable().offset();
         long from =
-                Math.max(offset, snapshot.logStartOffset()); // Of what is in the object store only the number counts.
+                Math.max(offset, snapshot.logStartOffset()); // Records in remote storage are only counted, not read.
         Optional<LogView.Unread> unread = Optional.empty();
         try {
             if (offset >= 0 && from < stable) {

@@ -12,8 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Alerts about groups that parts of this node raise as things happen, beside those that {@link GroupWatch} finds on its rounds. Thread-safe
- * because the map is concurrent; whoever raises an alert is the only one to clear it.
+ * Group alerts that components of this broker raise on events, in addition to those that {@link GroupWatch} finds by
+ * polling. Thread-safe because the map is concurrent; only the component that raised an alert clears it.
  */
 public final class RaisedAlerts {
     private static final Logger log = LoggerFactory.getLogger(RaisedAlerts.class);
@@ -29,7 +29,7 @@ public final class RaisedAlerts {
         this.events = new GroupEvents(vertx.eventBus());
     }
 
-    /** Raises an alert, or has one that stands say something else. */
+    /** Raises an alert, or updates the message of an active one. */
     public void raise(Kind kind, String groupId, String message) {
         Subject subject = new Subject(kind, groupId);
         GroupAlert before = standing.get(subject);
@@ -41,7 +41,7 @@ public final class RaisedAlerts {
         }
     }
 
-    /** All is well again; nothing when no such alert stands. */
+    /** Clears an alert. Does nothing if it is not active. */
     public void clear(Kind kind, String groupId) {
         GroupAlert alert = standing.remove(new Subject(kind, groupId));
         if (alert != null) {

@@ -171,7 +171,7 @@ final class WatchRound {
         }
     }
 
-    /** A group that works at the source of a mirror is watched there. */
+    /** A group that is active on a mirror's source cluster is monitored there. */
     private boolean isAtWork(GroupLag look) {
         return look.partitions().isEmpty()
                 || !look.view().members().isEmpty()

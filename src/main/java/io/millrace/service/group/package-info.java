@@ -1,6 +1,6 @@
 /**
- * Consumer groups that this node coordinates, and the watch over their lag. Every method may be called on any event
- * loop; its future completes on the caller's context. May use cluster, cluster.runtime, common, config,
+ * The consumer groups that this broker coordinates, and lag monitoring. Every method may be called on any event loop;
+ * its future completes on the caller's context. May use cluster, cluster.runtime, common, config,
  * coordinator.group.command, coordinator.group.event, coordinator.group.shared, coordinator.group.watch,
  * coordinator.runtime, partition, partition.waiting, peer and storage.
  */

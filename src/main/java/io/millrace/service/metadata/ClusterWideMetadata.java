@@ -17,12 +17,12 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Metadata whose changes are answered when every active node acts on them, so that a client that created a topic finds it on
- * whichever node it asks next. A change is durable before that: a node that is silent delays the answer by {@link
- * #PATIENCE_MS} at most, and never makes it a refusal. Thread-safe because it has no mutable state.
+ * Completes a metadata change only after every active broker has applied it, so that a client that created a topic
+ * finds it on any broker. The change is already durable by then: an unresponsive broker delays the response by at most
+ * {@link #PATIENCE_MS} and never fails it. Thread-safe because it has no mutable state.
  */
 public final class ClusterWideMetadata implements MetadataCommands {
-    /** Less than what clients wait for an answer; a node that does not answer for so long is about to be fenced. */
+    /** Shorter than client request timeouts. A broker that is unresponsive for this long is about to be fenced. */
     static final long PATIENCE_MS = 5_000;
 
     private static final PeerRequest<Long, Boolean> ACTS_ON =
@@ -40,14 +40,14 @@ public final class ClusterWideMetadata implements MetadataCommands {
         this.peers = peers;
     }
 
-    /** Tells other nodes from now on when this one acts on what they committed. */
+    /** Starts serving requests from other brokers that wait for this one to apply their changes. */
     public static Future<Void> serve(PeerCalls peers, ControllerVerticle here) {
         return peers.serve(ACTS_ON, version -> here.actsOn(version).map(Outcome::done));
     }
 
     @Override
     public <R> Future<Outcome<R>> submit(Command<R> command) {
-        AtomicBoolean changed = new AtomicBoolean(); // Decided on the controller's thread, and perhaps again.
+        AtomicBoolean changed = new AtomicBoolean(); // Runs on the controller's thread, possibly more than once.
         return metadata.submit(state -> {
                     Decision<R> decision = command.decide(state);
                     changed.set(!decision.changes().isEmpty());
@@ -58,7 +58,7 @@ public final class ClusterWideMetadata implements MetadataCommands {
                         : Future.succeededFuture(outcome));
     }
 
-    /** Nodes that are starting or fenced serve nobody yet, and act on this before they do. */
+    /** Starting and fenced brokers serve no clients yet, and apply the change before they do. */
     private Future<?> allAct() {
         long version = cluster.image().version();
         List<Future<Outcome<Boolean>>> asked = cluster.image().brokers().values().stream()

@@ -31,7 +31,9 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Describes and alters configs of topics, of groups, of this node and of all nodes. Thread-safe because it has no mutable state. */
+/**
+ * Describes and alters topic, group, per-broker and cluster-wide configs. Thread-safe because it has no mutable state.
+ */
 public final class ConfigService {
     private static final ConfigKey MIRROR_LINK = ConfigKey.broker(
                     MirrorLink.SETTING,
@@ -48,9 +50,9 @@ public final class ConfigService {
     private final BrokerConfig startup;
 
     /**
-     * A service.
+     * Creates the service.
      *
-     * @param startup what this node was started with
+     * @param startup this broker's static config
      */
     public ConfigService(MetadataCommands metadata, Controller controller, ClusterView cluster, BrokerConfig startup) {
         this.metadata = metadata;
@@ -64,7 +66,7 @@ public final class ConfigService {
         return EffectiveConfigs.ofTopic(EffectiveConfigs.ofBroker(startup, cluster.image()), topic);
     }
 
-    /** Effective configs of topics if a change were made that was decided and not committed. */
+    /** Returns the effective topic configs that an uncommitted change would result in. */
     public Function<TopicRegistration, TopicConfig> effectiveAfter(MetadataChange change) {
         ClusterImage then = new ClusterState(cluster.image(), 0, Map.of(), 0, KafkaLegacy.NONE, 0, false)
                 .apply(List.of(change))
@@ -73,12 +75,15 @@ public final class ConfigService {
         return topic -> EffectiveConfigs.ofTopic(broker, then.topic(topic.id()).orElse(topic));
     }
 
-    /** What {@link #effective(TopicRegistration)} says of {@code min.insync.replicas}, quickly; to be kept by who asks often. */
+    /**
+     * Returns a fast lookup of the {@code min.insync.replicas} in {@link #effective(TopicRegistration)}. Frequent
+     * callers should keep it.
+     */
     public MinInsyncReplicas minInsyncReplicas() {
         return new MinInsyncReplicas(startup, cluster);
     }
 
-    /** Effective config of this node in the current image. */
+    /** Effective config of this broker in the current image. */
     public BrokerConfig effective() {
         return EffectiveConfigs.ofBroker(startup, cluster.image());
     }
@@ -97,13 +102,13 @@ public final class ConfigService {
                         Outcome.refused(Reason.UNKNOWN_TOPIC_OR_PARTITION, "Topic '" + name + "' does not exist."));
     }
 
-    /** Says of a mirror that it is one; a default, so that nobody who copies settings takes it along. */
+    /** Marks a mirror topic as such. Reported as a default, so that tools that copy configs skip it. */
     private Stream<ConfigValue> mirrorLink(TopicRegistration topic) {
         return cluster.image().mirrors().sourceOf(topic.id()).stream()
                 .map(link -> new ConfigValue(MIRROR_LINK, Optional.of(link.name()), ConfigSource.DEFAULT, List.of()));
     }
 
-    /** Configs of a group, whether or not there is one of this name. */
+    /** Returns the configs of a group, whether or not the group exists. */
     public Outcome<List<ConfigValue>> describeGroup(String groupId) {
         if (groupId.isEmpty()) {
             return Outcome.refused(Reason.INVALID_REQUEST, "Default group configs are not supported. Specify a group.");
@@ -113,14 +118,17 @@ public final class ConfigService {
         return Outcome.done(GroupOverrides.of(effective(), overrides).describe());
     }
 
-    /** Configs of a subscription to figures of clients, whether or not there is one of this name. */
+    /** Returns the configs of a client metrics subscription, whether or not it exists. */
     public List<ConfigValue> describeClientMetrics(String subscription) {
         Map<String, String> overrides =
                 cluster.image().dynamicConfigs().clientMetrics().getOrDefault(subscription, Map.of());
         return effective().clientMetrics(overrides);
     }
 
-    /** Everything about this node, and what clients of a Kafka broker may look for; other nodes are to be asked themselves. */
+    /**
+     * Returns all configs of this broker, plus those that clients expect of a Kafka broker. Other brokers must be
+     * queried directly.
+     */
     public Outcome<List<ConfigValue>> describeBroker(int nodeId) {
         if (nodeId != startup.nodeId()) {
             return Outcome.refused(
@@ -133,7 +141,7 @@ public final class ConfigService {
                 .toList());
     }
 
-    /** What was set for all nodes at run time, and nothing else. */
+    /** Returns only the dynamic cluster-wide defaults. */
     public List<ConfigValue> describeClusterDefaults() {
         Map<String, String> defaults =
                 cluster.image().dynamicConfigs().brokers().getOrDefault(ClusterImage.CLUSTER_DEFAULT, Map.of());

@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Finds the node that coordinates a group or a transactional id: the leader of the partition of the internal topic that holds
- * it. Who is about to use one has that topic created; who only looks does not. Thread-safe because it has no mutable state.
+ * Finds the coordinator of a group or transactional ID: the leader of the internal topic partition that stores it.
+ * Lookups for use create that topic; read-only lookups do not. Thread-safe because it has no mutable state.
  */
 public final class CoordinatorLookup {
     private final ClusterView cluster;
@@ -25,7 +25,10 @@ public final class CoordinatorLookup {
     private final InternalTopic transactionTopic;
     private final Supplier<Optional<Refusal>> separation;
 
-    /** With {@code separation}, why this node may not know who leads, being cut off from the majority. */
+    /**
+     * Creates the lookup. {@code separation} supplies an error while this broker is isolated from the quorum and may
+     * not know the leaders.
+     */
     public CoordinatorLookup(
             ClusterView cluster,
             InternalTopicService topics,
@@ -39,14 +42,14 @@ public final class CoordinatorLookup {
         this.transactionTopic = transactionTopic;
     }
 
-    /** The node that coordinates a group; refused with COORDINATOR_NOT_AVAILABLE where there is none now. */
+    /** Returns a group's coordinator, or COORDINATOR_NOT_AVAILABLE if there is currently none. */
     public Future<Outcome<BrokerRegistration>> ofGroup(String groupId) {
         return find(InternalTopics.CONSUMER_OFFSETS, offsetsTopic, groupId);
     }
 
     /**
-     * The node that coordinates a transactional id; refused with COORDINATOR_NOT_AVAILABLE where there is none now, and with SEPARATED
-     * where it may have a successor of which this node cannot hear.
+     * Returns a transactional ID's coordinator. Fails with COORDINATOR_NOT_AVAILABLE if there is currently none, and
+     * with SEPARATED if it may have changed while this broker is isolated.
      */
     public Future<Outcome<BrokerRegistration>> ofTransaction(String transactionalId) {
         Optional<Refusal> doubt = separation.get().filter(separated -> canChangeHands(transactionalId));
@@ -67,7 +70,10 @@ public final class CoordinatorLookup {
                 .get(ShardHash.partitionOf(key, topic.partitions().size()));
     }
 
-    /** As {@link #ofGroup}, but creates nothing: before the first group of all there is none to be found. */
+    /**
+     * Like {@link #ofGroup}, but does not create the topic, so there is no coordinator before the cluster's first
+     * group.
+     */
     public Outcome<BrokerRegistration> ofKnownGroup(String groupId) {
         return cluster.image()
                 .topic(InternalTopics.CONSUMER_OFFSETS)
@@ -75,7 +81,10 @@ public final class CoordinatorLookup {
                 .orElseGet(() -> Outcome.refused(Reason.GROUP_ID_NOT_FOUND, "Group " + groupId + " not found."));
     }
 
-    /** As {@link #ofTransaction}, but creates nothing: before the first transaction of all there is none to be found. */
+    /**
+     * Like {@link #ofTransaction}, but does not create the topic, so there is no coordinator before the cluster's first
+     * transaction.
+     */
     public Outcome<BrokerRegistration> ofKnownTransaction(String transactionalId) {
         return cluster.image()
                 .topic(InternalTopics.TRANSACTION_STATE)

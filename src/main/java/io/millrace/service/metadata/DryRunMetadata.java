@@ -6,10 +6,7 @@ import io.millrace.common.Outcome;
 import io.vertx.core.Future;
 import java.util.List;
 
-/**
- * Metadata that decides commands and commits nothing, for people who want to see what would come of one. Thread-safe because it
- * has no state of its own.
- */
+/** Evaluates metadata commands without committing them, for dry runs. Stateless and thread-safe. */
 public final class DryRunMetadata implements MetadataCommands {
     private final MetadataCommands metadata;
 

@@ -17,8 +17,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Creates internal topics when they are first needed, with their full number of replicas: in a cluster that is not complete yet it
- * is better to wait than to keep one replica for good. Thread-safe because it has no mutable state.
+ * Creates internal topics on first use, with their full replication factor. In an incomplete cluster, waiting is better
+ * than being left with one replica permanently. Thread-safe because it has no mutable state.
  */
 public final class InternalTopicService {
     private static final Duration AUDIT_RETENTION = Duration.ofDays(7);
@@ -28,9 +28,9 @@ public final class InternalTopicService {
     private final int nodeCount;
 
     /**
-     * A service for a cluster of some size.
+     * Creates the service.
      *
-     * @param nodeCount nodes that the cluster is configured to have; 1 on a standalone node
+     * @param nodeCount the configured number of brokers; 1 for a standalone broker
      */
     public InternalTopicService(ClusterView cluster, TopicService topics, int nodeCount) {
         this.cluster = cluster;
@@ -38,7 +38,7 @@ public final class InternalTopicService {
         this.nodeCount = nodeCount;
     }
 
-    /** The topic, created as {@code wanted} where it does not exist yet. */
+    /** Returns the topic, creating it from {@code wanted} if it does not exist. */
     public Future<Outcome<TopicRegistration>> ensure(String name, InternalTopic wanted) {
         ClusterImage image = cluster.image();
         Optional<TopicRegistration> known = image.topic(name);
@@ -75,7 +75,7 @@ public final class InternalTopicService {
             return cluster.image()
                     .topic(name)
                     .<Outcome<TopicRegistration>>map(Outcome::done)
-                    .orElse(outcome); // Created by somebody else and deleted again: the caller tries later.
+                    .orElse(outcome); // Concurrently created and deleted again; the caller retries later.
         }
         return outcome;
     }

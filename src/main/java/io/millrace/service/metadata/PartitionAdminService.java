@@ -16,10 +16,7 @@ import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Moves partitions between nodes, elects their leaders, and takes nodes out of the cluster. Thread-safe because it has no
- * state of its own.
- */
+/** Reassigns partitions, elects leaders and unregisters brokers. Stateless and thread-safe. */
 public final class PartitionAdminService {
     private final MetadataCommands metadata;
     private final Controller controller;
@@ -29,10 +26,10 @@ public final class PartitionAdminService {
         this.controller = controller;
     }
 
-    /** An election that was asked for, and what came of it. Immutable. */
+    /** A requested election and its outcome. Immutable. */
     public record Election(ElectLeader command, Outcome<PartitionChanged> outcome) {}
 
-    /** Begins moves of partitions or takes them back; outcomes in the order of the commands. */
+    /** Starts or cancels reassignments. Outcomes are in command order. */
     public Future<List<Outcome<PartitionChanged>>> reassign(List<AlterReassignment> commands) {
         return metadata.submit(state -> controller.reassign(state, commands))
                 .map(outcome -> TopicService.spread(outcome, commands.size()));
@@ -44,7 +41,9 @@ public final class PartitionAdminService {
                 .map(outcome -> elections(commands, TopicService.spread(outcome, commands.size())));
     }
 
-    /** Elects leaders wherever the rule asks for another one than there is; only those partitions are answered. */
+    /**
+     * Runs an election for every partition that needs one of this kind, and returns results for only those partitions.
+     */
     public Future<Outcome<List<Election>>> electWhereNeeded(ElectLeader.Kind kind) {
         return metadata.submit(state -> {
             List<ElectLeader> commands = needed(state.image(), kind);
@@ -53,7 +52,7 @@ public final class PartitionAdminService {
         });
     }
 
-    /** Takes a stopped node without replicas out of the cluster. */
+    /** Unregisters a stopped broker that has no replicas. */
     public Future<Outcome<BrokerRegistration>> unregister(int nodeId) {
         return metadata.submit(state -> BrokerDecisions.unregister(state, nodeId))
                 .map(outcome -> outcome instanceof Outcome.Done<Outcome<BrokerRegistration>> done

@@ -9,7 +9,7 @@ import io.millrace.quota.QuotaChange;
 import io.vertx.core.Future;
 import java.util.List;
 
-/** How much clients may use. Thread-safe because it has no state of its own. */
+/** Manages client quotas. Stateless and thread-safe. */
 public final class QuotaService {
     private final MetadataCommands metadata;
     private final ClusterView cluster;
@@ -23,7 +23,7 @@ public final class QuotaService {
         return cluster.image().security().quotas();
     }
 
-    /** Sets and takes away limits; takes only changes without a complaint. */
+    /** Sets and removes quotas. The changes must already be validated. */
     public Future<Outcome<Boolean>> alter(List<QuotaChange> changes) {
         return metadata.submit(state -> QuotaDecisions.alter(state, changes));
     }

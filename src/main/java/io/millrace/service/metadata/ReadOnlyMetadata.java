@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Metadata that may be asked and not changed: a command that would change something is refused, one that only answers is
- * answered. Thread-safe because it has no state of its own.
+ * Read-only metadata access: commands that would change the metadata are rejected, and queries are served. Stateless
+ * and thread-safe.
  */
 public final class ReadOnlyMetadata implements MetadataCommands {
     private final MetadataCommands metadata;

@@ -16,7 +16,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 
-/** Delegation tokens of users. Thread-safe because it has no state of its own. */
+/** Manages delegation tokens. Stateless and thread-safe. */
 public final class TokenService {
     private static final int ID_BYTES = 16;
 
@@ -28,9 +28,9 @@ public final class TokenService {
     private final SecureRandom random = new SecureRandom();
 
     /**
-     * A service.
+     * Creates the service.
      *
-     * @param secrets of tokens; empty where there are none, for want of a key
+     * @param secrets the token secrets; empty if no key is configured, which disables tokens
      */
     public TokenService(
             MetadataCommands metadata,
@@ -45,7 +45,7 @@ public final class TokenService {
         this.clock = clock;
     }
 
-    /** Whether there are tokens at all. */
+    /** Returns whether delegation tokens are enabled. */
     public boolean isOn() {
         return secrets.isPresent();
     }
@@ -56,12 +56,12 @@ public final class TokenService {
                 "Delegation tokens are disabled because delegation.token.secret.key is not set."));
     }
 
-    /** What a client needs beside the token's id to log in with it. */
+    /** Returns the secret that a client needs, with the token ID, to authenticate. */
     public byte[] secretOf(DelegationToken token) {
         return secrets.orElseThrow().of(token.id());
     }
 
-    /** All tokens that count now. */
+    /** Returns all currently valid tokens. */
     public List<DelegationToken> valid() {
         long nowMs = clock.nowMs();
         return cluster.image().security().tokens().byId().values().stream()
@@ -70,9 +70,9 @@ public final class TokenService {
     }
 
     /**
-     * Makes a token.
+     * Creates a token.
      *
-     * @param lifetimeMs for how long it may be renewed; 0 or less for as long as the node allows
+     * @param lifetimeMs how long it can be renewed; 0 or less for the broker's maximum
      */
     public Future<Outcome<DelegationToken>> create(
             String owner, String requester, List<String> renewers, long lifetimeMs) {
@@ -86,7 +86,7 @@ public final class TokenService {
         return metadata.submit(state -> TokenDecisions.create(state, token)).map(TokenService::flat);
     }
 
-    /** An id that command lines do not take for an option. */
+    /** Returns an ID that cannot be mistaken for a command-line option. */
     private String newId() {
         byte[] bytes = new byte[ID_BYTES];
         String id;
@@ -98,9 +98,9 @@ public final class TokenService {
     }
 
     /**
-     * Has a token count for longer; tells until when it does.
+     * Renews a token and returns its new expiry time.
      *
-     * @param periodMs from now on; 0 or less for as long as the node allows
+     * @param periodMs measured from now; 0 or less for the broker's maximum
      */
     public Future<Outcome<Long>> renew(byte[] secret, String principal, long periodMs) {
         long untilMs = clock.nowMs() + atMost(config.expiryTimeMs(), periodMs);
@@ -108,9 +108,9 @@ public final class TokenService {
     }
 
     /**
-     * Has a token count for shorter or longer; tells until when it does.
+     * Changes a token's expiry time and returns the new one.
      *
-     * @param periodMs from now on; less than 0 to end it at once
+     * @param periodMs measured from now; negative to expire it immediately
      */
     public Future<Outcome<Long>> expire(byte[] secret, String principal, long periodMs) {
         long nowMs = clock.nowMs();
@@ -134,7 +134,7 @@ public final class TokenService {
         return wantedMs > 0 ? Math.min(mostMs, wantedMs) : mostMs;
     }
 
-    /** A command that was refused as a whole, or one whose decision was to refuse. */
+    /** Merges the failure to submit a command and the command's own error into one outcome. */
     private static <T> Outcome<T> flat(Outcome<Outcome<T>> outcome) {
         if (outcome instanceof Outcome.Done<Outcome<T>> done) {
             return done.value();

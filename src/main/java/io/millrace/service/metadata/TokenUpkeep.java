@@ -10,7 +10,7 @@ import io.vertx.core.Vertx;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Removes delegation tokens that have expired; one node of a cluster does it for all. Thread-safe because it has no state of its own. */
+/** Removes expired delegation tokens. One broker does this for the whole cluster. Stateless and thread-safe. */
 public final class TokenUpkeep {
     private static final Logger log = LoggerFactory.getLogger(TokenUpkeep.class);
 
@@ -27,9 +27,9 @@ public final class TokenUpkeep {
     }
 
     /**
-     * Looks for such tokens every so often from now on.
+     * Starts checking for expired tokens periodically.
      *
-     * @return how to end it
+     * @return an action that stops the checks
      */
     public Runnable start(Vertx vertx, long intervalMs) {
         long timer = vertx.setPeriodic(intervalMs, tick -> look());

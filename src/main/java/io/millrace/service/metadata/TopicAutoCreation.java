@@ -11,10 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * Topics that a producer names before they exist: they are created where {@code auto.create.topics.enable} allows it. Thread-safe
- * because it has no state of its own.
- */
+/** Creates missing topics for producers if {@code auto.create.topics.enable} allows it. Stateless and thread-safe. */
 public final class TopicAutoCreation {
     private final ClusterView cluster;
     private final TopicService topics;
@@ -27,9 +24,10 @@ public final class TopicAutoCreation {
     }
 
     /**
-     * How a topic is created by its first use; empty when that is not allowed.
+     * Returns the command that auto-creates a topic; empty if that is not allowed.
      *
-     * <p>As in Kafka, what this node was told about numbers counts before what the controller was told.
+     * <p>As in Kafka, this broker's configured partition count and replication factor take precedence over the
+     * controller's.
      */
     public static Optional<CreateTopic> creation(BrokerConfig own, String name) {
         return own.autoCreateTopicsEnable()
@@ -43,9 +41,9 @@ public final class TopicAutoCreation {
     }
 
     /**
-     * The topic of a name, made if need be.
+     * Returns the named topic, creating it if necessary.
      *
-     * @param mayCreate throws when whoever names the topic may not have it made; not asked where it is there
+     * @param mayCreate throws if the caller may not create the topic; not called if the topic exists
      */
     public Future<Outcome<TopicRegistration>> find(String name, Runnable mayCreate) {
         Optional<TopicRegistration> known = cluster.image().topic(name);
@@ -58,7 +56,7 @@ public final class TopicAutoCreation {
                 .orElseGet(() -> Future.succeededFuture(unknown(name)));
     }
 
-    /** Somebody else may have been faster. */
+    /** Another request may have created the topic first. */
     private Outcome<TopicRegistration> made(String name, Outcome<TopicRegistration> outcome) {
         boolean faster = outcome instanceof Outcome.Refused<TopicRegistration> refused
                 && refused.refusal().reason() == Reason.TOPIC_ALREADY_EXISTS;

@@ -17,8 +17,8 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * Creates and deletes topics and adds partitions. One refusal does not touch the other topics of a request; outcomes come
- * in the order of the commands. Thread-safe because it has no state of its own.
+ * Creates and deletes topics and adds partitions. The topics of a request fail independently, and outcomes are in
+ * command order. Stateless and thread-safe.
  */
 public final class TopicService {
     private final MetadataCommands metadata;
@@ -29,37 +29,37 @@ public final class TopicService {
         this.controller = controller;
     }
 
-    /** Creates topics; a topic is done when it can be produced to. */
+    /** Creates topics. A topic's creation completes when it can be produced to. */
     public Future<List<Outcome<TopicRegistration>>> create(List<CreateTopic> topics, boolean validateOnly) {
         return metadata.submit(state -> controller.createTopics(state, topics, validateOnly))
                 .map(outcome -> spread(outcome, topics.size()));
     }
 
-    /** Deletes topics; each outcome has what the topic was. */
+    /** Deletes topics. Each outcome holds the deleted registration. */
     public Future<List<Outcome<TopicRegistration>>> delete(List<TopicSelector> topics) {
         return metadata.submit(state -> controller.deleteTopics(state, topics))
                 .map(outcome -> spread(outcome, topics.size()));
     }
 
-    /** Deleted topics that can come back from the object store. */
+    /** Returns the soft-deleted topics that can be restored from remote storage. */
     public Future<Outcome<Collection<ShelvedTopic>>> deleted() {
         return metadata.submit(
                 state -> new Decision<>(List.of(), state.shelved().values()));
     }
 
-    /** Brings a deleted topic back from the object store. */
+    /** Restores a deleted topic from remote storage. */
     public Future<Outcome<TopicRegistration>> restore(RestoreTopic topic) {
         return metadata.submit(state -> controller.restoreTopic(state, topic))
                 .map(outcome -> outcome.flatMap(done -> done));
     }
 
-    /** Adds partitions behind those that are there. */
+    /** Adds partitions after the existing ones. */
     public Future<List<Outcome<PartitionsAdded>>> addPartitions(List<AddPartitions> topics, boolean validateOnly) {
         return metadata.submit(state -> controller.addPartitions(state, topics, validateOnly))
                 .map(outcome -> spread(outcome, topics.size()));
     }
 
-    /** The outcomes of a command, or its refusal for every part of it. */
+    /** Returns a command's per-item outcomes, or its overall error repeated for each item. */
     static <T> List<Outcome<T>> spread(Outcome<List<Outcome<T>>> outcome, int count) {
         return outcome instanceof Outcome.Done<List<Outcome<T>>> done
                 ? done.value()

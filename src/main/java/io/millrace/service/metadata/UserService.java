@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Users who log in with a password. Thread-safe because it has no state of its own. */
+/** Manages users with password credentials. Stateless and thread-safe. */
 public final class UserService {
     private static final int ROUNDS = 8_192;
 
@@ -33,7 +33,7 @@ public final class UserService {
         return cluster.image().security().users();
     }
 
-    /** What gives a user a password, for whichever mechanism clients choose; takes tens of milliseconds. */
+    /** Returns the changes that set a user's password for every mechanism. Takes tens of milliseconds. */
     public static List<UserChange> password(String user, Secret password) {
         SecureRandom random = new SecureRandom();
         return Stream.of(ScramMechanism.values())
@@ -45,14 +45,17 @@ public final class UserService {
                 .toList();
     }
 
-    /** Has the nodes share a secret, with which each signs what all believe; at once where they do. */
+    /**
+     * Ensures that the brokers share a signing secret, so that each can verify what another has signed. Completes
+     * immediately if they do.
+     */
     public Future<Void> shareSecret() {
         return users().secret().isEmpty()
                 ? metadata.submit(state -> UserDecisions.share(state, random)).compose(UserService::done)
                 : Future.succeededFuture();
     }
 
-    /** Ends logins in browsers on all nodes; see {@link UserDecisions#endSessions}. */
+    /** Ends browser sessions on all brokers; see {@link UserDecisions#endSessions}. */
     public Future<Void> endSessions(String owner, long endMs, long nowMs) {
         return metadata.submit(state -> UserDecisions.endSessions(state, owner, endMs, nowMs))
                 .compose(UserService::done);
@@ -64,7 +67,7 @@ public final class UserService {
                 : Future.succeededFuture();
     }
 
-    /** Sets and takes away credentials; says for each whether it was possible. */
+    /** Sets and deletes credentials, and returns whether each change succeeded. */
     public Future<Outcome<List<Boolean>>> alter(List<UserChange> changes) {
         return metadata.submit(state -> UserDecisions.alter(state, changes, random));
     }

@@ -1,7 +1,7 @@
 /**
- * Changes of the cluster's metadata as clients ask for them: topics, configs, reassignments, and the internal topics.
- * Every method may be called on any event loop; its future completes on the caller's context. May use cluster,
- * cluster.controller, cluster.runtime, common, config, config.key, coordinator.runtime, peer, quota, security.delegation and
+ * Metadata changes that clients request: topics, configs, reassignments and internal topics. Every method may be called
+ * on any event loop; its future completes on the caller's context. May use cluster, cluster.controller,
+ * cluster.runtime, common, config, config.key, coordinator.runtime, peer, quota, security.delegation and
  * security.login.
  */
 @NullMarked

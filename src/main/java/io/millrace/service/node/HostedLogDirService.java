@@ -19,8 +19,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Describes this node's log directories and moves replicas between them. Thread-safe because it reads what the logs publish,
- * and moves go to their own context.
+ * Describes this broker's log directories and moves replicas between them. Thread-safe because it reads state that logs
+ * publish, and moves run on their own context.
  */
 public final class HostedLogDirService implements LogDirService {
     private final LogManager logs;
@@ -30,9 +30,9 @@ public final class HostedLogDirService implements LogDirService {
     private final BlockingPool coldReads;
 
     /**
-     * Makes the service.
+     * Creates the service.
      *
-     * @param coldReads pool for questions to the file system
+     * @param coldReads the pool for file system calls
      */
     public HostedLogDirService(
             LogManager logs,

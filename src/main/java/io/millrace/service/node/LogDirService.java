@@ -7,19 +7,19 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** Where the partitions of this node are kept, for DescribeLogDirs and AlterReplicaLogDirs. */
+/** This broker's log directories, for DescribeLogDirs and AlterReplicaLogDirs. */
 public interface LogDirService {
     /** Every directory of {@code log.dirs}, in that order, with the replicas in it. */
     Future<List<LogDirFacts>> describe();
 
     /**
-     * Moves replicas to other log directories of this node; one refusal does not touch the other moves.
+     * Moves replicas to other log directories of this broker. Moves fail independently.
      *
-     * @return for each move, in the same order, the directory the replica will live in
+     * @return the target directory of each move, in the same order
      */
     Future<List<Outcome<Path>>> alterReplicaDirs(List<ReplicaMove> moves);
 
-    /** A replica and the directory of {@code log.dirs} it shall live in. Immutable. */
+    /** A replica and its target directory in {@code log.dirs}. Immutable. */
     record ReplicaMove(TopicPartition topicPartition, Path target) {}
 
     /**
@@ -37,9 +37,9 @@ public interface LogDirService {
     /**
      * One replica in a log directory. Immutable.
      *
-     * @param offsetLag how far it is behind: the high watermark less the log end, never negative; for a future replica,
-     *     the current replica's log end less its own
-     * @param future whether it is a copy in the making that will replace the current replica
+     * @param offsetLag the high watermark minus the log end offset, never negative; for a future replica, the current
+     *     replica's log end offset minus its own
+     * @param future whether it is a future replica, which will replace the current one
      */
     record ReplicaFacts(
             TopicPartition topicPartition, long sizeBytes, long logEndOffset, long offsetLag, boolean future) {}

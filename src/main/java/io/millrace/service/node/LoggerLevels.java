@@ -11,9 +11,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Levels of this node's loggers, to be seen and changed while it runs. Thread-safe because logback's loggers are. */
+/** Describes and changes this broker's log levels at runtime. Thread-safe because logback's loggers are. */
 public final class LoggerLevels {
-    /** Name of the logger all others take their level from. */
+    /** The name of the logger that all others inherit their level from. */
     public static final String ROOT = "root";
 
     private static final List<String> LEVELS = List.of("TRACE", "DEBUG", "INFO", "WARN", "ERROR");
@@ -33,7 +33,7 @@ public final class LoggerLevels {
         return levels;
     }
 
-    /** Whether a level could be set. */
+    /** Validates a level change without applying it. */
     public Outcome<String> check(String name, String level) {
         if (find(name).isEmpty()) {
             return Outcome.refused(Reason.INVALID_CONFIG, "Logger " + name + " does not exist.");
@@ -45,12 +45,12 @@ public final class LoggerLevels {
                         "Invalid log level '" + level + "'. Valid values: " + String.join(", ", LEVELS) + ".");
     }
 
-    /** Sets a level that {@link #check} has nothing to say about. */
+    /** Sets a level that passed {@link #check}. */
     public void set(String name, String level) {
         find(name).ifPresent(logger -> logger.setLevel(Level.toLevel(level)));
     }
 
-    /** Whether a logger could be let go of. */
+    /** Validates that a logger's level can be cleared. */
     public Outcome<String> checkClear(String name) {
         if (name.equals(ROOT)) {
             return Outcome.refused(
@@ -62,7 +62,7 @@ public final class LoggerLevels {
                 : Outcome.refused(Reason.INVALID_CONFIG, "Logger " + name + " does not exist.");
     }
 
-    /** Lets a logger that {@link #checkClear} has nothing to say about take its level from its parent again. */
+    /** Makes a logger that passed {@link #checkClear} inherit its parent's level again. */
     public void clear(String name) {
         find(name).ifPresent(logger -> logger.setLevel(null));
     }

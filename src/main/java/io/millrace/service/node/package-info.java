@@ -1,6 +1,6 @@
 /**
- * What an administrator asks of this node alone: its log directories and its log levels. May use cluster, common,
- * partition, partition.housekeeping, partition.waiting, storage and storage.directory.
+ * Broker-local administration: log directories and log levels. May use cluster, common, partition,
+ * partition.housekeeping, partition.waiting, storage and storage.directory.
  */
 @NullMarked
 package io.millrace.service.node;

@@ -11,11 +11,11 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * A node tells another what its clients need of the quotas.
+ * The RPC with which a broker reports its clients' quota demand to another broker.
  *
  * <pre>
- *  question: node int32, count int32, then Kafka's name of the quota UTF, user UTF, client id UTF, part of the quota float64
- *  answer:   true
+ *  request:  node ID int32, count int32, then Kafka quota name UTF, user UTF, client ID UTF, fraction of the quota float64
+ *  response: true
  * </pre>
  */
 final class DemandCall {
@@ -26,7 +26,7 @@ final class DemandCall {
 
     private DemandCall() {}
 
-    /** What the clients of one node need. Immutable. */
+    /** The quota demand of one broker's clients. Immutable. */
     record Demands(int nodeId, Map<Share, Double> parts) {
         Demands {
             parts = Map.copyOf(parts);

@@ -18,8 +18,8 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
 /**
- * Tells the other nodes every second what the clients of this one need of their quotas, while quotas are of the whole cluster. Confined to
- * a context of its own.
+ * Sends this broker's quota demand to the other brokers every second while quotas are cluster-wide. Confined to its own
+ * context.
  */
 public final class QuotaExchange {
     private static final long TURN_MS = 1_000;
@@ -32,9 +32,9 @@ public final class QuotaExchange {
     private boolean shared;
 
     /**
-     * An exchange that has not begun.
+     * Creates the exchange without starting it.
      *
-     * @param ofCluster whether the nodes share quotas now
+     * @param ofCluster whether quotas are currently cluster-wide
      */
     public QuotaExchange(
             int nodeId,
@@ -51,9 +51,9 @@ public final class QuotaExchange {
     }
 
     /**
-     * Begins.
+     * Starts the exchange.
      *
-     * @return how to end it
+     * @return an action that stops it
      */
     public Runnable start(Vertx vertx) {
         Context context = vertx.getOrCreateContext();

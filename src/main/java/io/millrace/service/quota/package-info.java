@@ -1,6 +1,4 @@
-/**
- * What nodes tell each other of the quotas that their clients share. May use cluster, common, peer and quota.
- */
+/** The exchange of demand between brokers for cluster-wide quotas. May use cluster, common, peer and quota. */
 @NullMarked
 package io.millrace.service.quota;
 

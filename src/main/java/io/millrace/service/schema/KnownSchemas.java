@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Finds schemas by this node's copy of the registry. Thread-safe because it has no state of its own. */
+/** Looks up schemas in this broker's replica of the registry. Stateless and thread-safe. */
 final class KnownSchemas implements SchemaLookup {
     private static final Logger log = LoggerFactory.getLogger(KnownSchemas.class);
 
@@ -37,7 +37,7 @@ final class KnownSchemas implements SchemaLookup {
     }
 
     private Optional<SchemaVersion> first(List<SchemaVersion> versions) {
-        for (SchemaVersion version : versions) { // Asked for each record.
+        for (SchemaVersion version : versions) { // Called for each record.
             if (subjects.test(version.subject())) {
                 return Optional.of(version);
             }

@@ -24,15 +24,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 
-/** Parses schemas on workers, with those that they refer to, and keeps the ones that were used last. Thread-safe because the cache is. */
+/**
+ * Parses schemas and their references on workers, and caches the most recently used. Thread-safe because the cache is.
+ */
 final class ParsedSchemas {
-    /** Characters of the schemas that are kept; a parsed one has several times as many bytes. */
+    /** The cache size in characters of schema text. A parsed schema takes several times as many bytes. */
     private static final long MAX_CHARS = 4 << 20;
 
-    /** What a small schema counts for: the thousand that were used last are kept at least. */
+    /** The minimum weight of an entry. At least the last thousand small schemas stay cached. */
     private static final int LEAST_CHARS = 2_000;
 
-    /** More than a parser takes: it says so. */
+    /** Above the parsers' own limit, so that the parser reports the error. */
     private static final int MAX_REFERENCED = 1_100;
 
     private final SchemaCopy copy;
@@ -44,7 +46,7 @@ final class ParsedSchemas {
                     LEAST_CHARS + schema.canonical().length())
             .build();
 
-    /** References make the same text mean something else in another context. */
+    /** The same text can mean something else in another context because of its references. */
     private record Key(String context, String type, UUID guid, boolean registered) {}
 
     ParsedSchemas(SchemaCopy copy, SchemaTexts texts, WorkerExecutor workers) {
@@ -57,19 +59,19 @@ final class ParsedSchemas {
         return new Key(version.subject().context(), version.type(), version.guid(), true);
     }
 
-    /** A registered schema that is kept parsed. */
+    /** Returns a registered schema if it is in the cache. */
     Optional<ParsedSchema> atHand(SchemaVersion version) {
         return Optional.ofNullable(recent.getIfPresent(key(version)));
     }
 
-    /** A registered schema. */
+    /** Parses a registered schema. */
     Future<Outcome<ParsedSchema>> of(SchemaVersion version) {
         return atHand(version)
                 .map(schema -> Future.succeededFuture(Outcome.done(schema)))
                 .orElseGet(() -> texts.of(version).compose(content -> parse(key(version), version.subject(), content)));
     }
 
-    /** A schema that somebody wants to register under a subject, or to compare with it. */
+    /** Parses a schema that is to be registered under a subject or checked against it. */
     Future<Outcome<ParsedSchema>> of(SubjectName subject, SchemaContent content) {
         Key key = new Key(subject.context(), content.type(), content.guid(), false);
         ParsedSchema known = recent.getIfPresent(key);
@@ -103,7 +105,7 @@ final class ParsedSchemas {
 
     // ---- references
 
-    /** Another registry may have kept that a reference is to the latest version, whichever that is. */
+    /** Another registry may have stored a reference to "latest" instead of a fixed version. */
     private Referent place(SubjectName from, SchemaReference reference) {
         SubjectName subject = from.sibling(reference.subject());
         int version = reference.version() != SchemaReference.LATEST
@@ -116,7 +118,7 @@ final class ParsedSchemas {
         return new Referent(subject, version);
     }
 
-    /** Everything that references lead to, for parsers that want to know it at once. */
+    /** Loads all transitive references, for parsers that need them up front. */
     private Future<Map<Referent, SchemaText>> referenced(SubjectName from, List<SchemaReference> references) {
         Map<Referent, SchemaText> found = new HashMap<>();
         return references.isEmpty()
@@ -151,7 +153,7 @@ final class ParsedSchemas {
         });
     }
 
-    /** With references that say their context, since whoever reads them does not know where they stand. */
+    /** Qualifies references with their context, which the parser does not know. */
     private static SchemaText text(SubjectName subject, SchemaContent content) {
         List<SchemaReference> references = content.references().stream()
                 .map(reference -> new SchemaReference(

@@ -30,14 +30,15 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Compares a schema with earlier versions, and registers it when nothing is against it. The comparison takes its time and is done
- * outside of the coordinator, which refuses it when the subject has changed meanwhile: then it is done again. Registrations of one
- * subject take turns, so that this is rare. Thread-safe because the map is concurrent; bounded by the requests that are under way.
+ * Checks a schema's compatibility with earlier versions and registers it. The check is slow, so it runs outside the
+ * coordinator, which rejects the registration if the subject has changed meanwhile; the check is then repeated.
+ * Registrations are serialized per subject to keep this rare. Thread-safe because the map is concurrent; bounded by the
+ * requests in flight.
  */
 public final class Registrations {
     private static final long PATIENCE_NANOS = 20_000_000_000L;
 
-    /** Versions that are parsed and compared in one go. */
+    /** The number of versions parsed and checked per batch. */
     private static final int AT_ONCE = 100;
 
     private final Vertx vertx;
@@ -46,7 +47,7 @@ public final class Registrations {
     private final SchemaService schemas;
     private final ParsedSchemas parsed;
     private final WorkerExecutor workers;
-    /** The end of the last registration that was asked for, by subject. */
+    /** The completion of the most recently requested registration, by subject. */
     private final ConcurrentHashMap<SubjectName, Future<Void>> turns = new ConcurrentHashMap<>();
 
     Registrations(
@@ -64,14 +65,14 @@ public final class Registrations {
         this.workers = workers;
     }
 
-    /** A schema with the place that it has got. Immutable. */
+    /** A registered schema with its ID and version. Immutable. */
     public record Stored(int id, int version, SchemaContent content) {}
 
     /**
-     * Registers a schema, unless it is there already.
+     * Registers a schema unless it is already registered.
      *
-     * @param id that it must have, or 0
-     * @param version that it must have, or 0
+     * @param id the required ID, or 0
+     * @param version the required version, or 0
      */
     public Future<Ruling<Stored>> register(
             SubjectName subject, SchemaContent content, int id, int version, boolean normalize) {
@@ -128,7 +129,7 @@ public final class Registrations {
         return new Stored(version.id(), version.version(), content);
     }
 
-    /** Compares a schema, unless it is brought from elsewhere or is there already, and has it written. */
+    /** Checks a schema's compatibility, unless it is imported or already registered, and writes it. */
     private Future<Ruling<Stored>> place(
             SubjectName subject, Candidate candidate, int id, int version, long basis, boolean imported) {
         boolean unasked = imported
@@ -149,9 +150,9 @@ public final class Registrations {
                 + String.join(" ", complaints);
     }
 
-    // ---- comparison
+    // ---- compatibility
 
-    /** The versions that a new one of a subject must go with, oldest first. */
+    /** Returns the versions that a new version must be compatible with, oldest first. */
     private List<SchemaVersion> compared(SubjectName subject, SchemaContent content) {
         SchemaCatalog catalog = copy.catalog();
         CompatibilityLevel level = catalog.settings().compatibility(subject);
@@ -165,13 +166,16 @@ public final class Registrations {
         return level.transitive() ? versions : versions.subList(Math.max(0, versions.size() - 1), versions.size());
     }
 
-    /** Why a schema could not be registered; none when it could. */
+    /** Returns the errors that would prevent registration; empty if there are none. */
     public Future<Ruling<List<String>>> complaints(SubjectName subject, SchemaContent content, boolean normalize) {
         return schemas.completed(subject, content)
                 .compose(complete -> complaints(subject, content, normalize, compared(subject, complete)));
     }
 
-    /** Why a schema does not go with some versions of its subject, by the subject's level; none when it does. */
+    /**
+     * Returns a schema's incompatibilities with the given versions at the subject's compatibility level; empty if there
+     * are none.
+     */
     public Future<Ruling<List<String>>> complaints(
             SubjectName subject, SchemaContent content, boolean normalize, List<SchemaVersion> against) {
         return schemas.canonical(subject, content, normalize)
@@ -191,8 +195,8 @@ public final class Registrations {
     }
 
     /**
-     * The newest versions first, a part at a time: there may be thousands, and the first that is against it is enough. Nothing leads from
-     * one part to the next, so that the versions of each can be forgotten.
+     * Checks in batches, newest first, because there may be thousands of versions and the first incompatibility is
+     * enough. Batches do not reference each other, so each can be garbage collected.
      */
     private void compare(
             CompatibilityLevel level,
@@ -212,7 +216,7 @@ public final class Registrations {
                 });
     }
 
-    /** Versions that cannot be parsed any more are no obstacle: nobody could read with them either. */
+    /** Skips versions that no longer parse, because no client could read with them either. */
     private Future<List<EarlierVersion>> earlier(List<SchemaVersion> versions) {
         List<Future<Outcome<ParsedSchema>>> all =
                 versions.stream().map(parsed::of).toList();

@@ -8,7 +8,7 @@ import io.millrace.config.GroupConfig.InternalTopic;
 import io.millrace.service.metadata.InternalTopicService;
 import io.vertx.core.Future;
 
-/** Makes {@code _schemas} when the first schema comes, and knows who leads it. Thread-safe because it has no mutable state. */
+/** Creates {@code _schemas} for the first schema and finds its leader. Thread-safe because it has no mutable state. */
 final class RegistryTopic {
     private final SchemaLog log;
     private final InternalTopicService topics;

@@ -3,8 +3,9 @@ package io.millrace.service.schema;
 import io.millrace.coordinator.schema.SchemaCatalog;
 
 /**
- * What a node knows of the registry. Immutable, but for the catalog, which goes on following the log.
+ * A broker's view of the registry. Immutable except for the catalog, which keeps following the log.
  *
- * @param isCurrent whether everything is in it that was committed when somebody asked; false while nobody leads the registry
+ * @param isCurrent whether it includes everything committed at the time of the request; false while the registry has no
+ *     leader
  */
 public record RegistryView(SchemaCatalog catalog, boolean isCurrent) {}

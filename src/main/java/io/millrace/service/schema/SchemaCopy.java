@@ -20,10 +20,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * This node's copy of the registry. It follows the log of {@code _schemas} from the first time on that somebody asks; what the catalog
- * says is true of a moment shortly ago, and whoever must know what others have done before, catches up first.
+ * This broker's in-memory replica of the registry. It follows {@code _schemas} from first use. The catalog may be
+ * slightly stale, so callers that must see earlier writes catch up first.
  *
- * <p>Owned by one context. {@link #catalog} may be read by anyone; one slice of the log at a time is applied to it, on a worker.
+ * <p>Owned by one context. Any thread may read {@link #catalog}; log slices are applied to it one at a time, on a
+ * worker.
  */
 final class SchemaCopy {
     private static final Logger log = LoggerFactory.getLogger(SchemaCopy.class);
@@ -40,11 +41,11 @@ final class SchemaCopy {
 
     private volatile SchemaCatalog catalog = new SchemaCatalog();
 
-    /** Read by anyone, changed by the context. */
+    /** Read by any thread, written on the context. */
     private volatile @Nullable TopicId followed;
 
     private long nextOffset;
-    /** Counts the logs that were followed, so that answers about an earlier one are told apart. */
+    /** Incremented for each log that is followed, to detect responses for an earlier one. */
     private int turn;
 
     private final List<Waiter> arriving = new ArrayList<>();
@@ -68,12 +69,12 @@ final class SchemaCopy {
         this.schemas = schemas;
     }
 
-    /** What is known here. Ask for it anew each time: it is another one when the topic was. */
+    /** Returns the catalog. Do not cache it: it is replaced when the topic is recreated. */
     SchemaCatalog catalog() {
         return catalog;
     }
 
-    /** Begins with the topic that there is now, unless that is followed already. */
+    /** Starts following the current topic, unless it is already followed. */
     private void follow() {
         TopicId topic = topic();
         if (!Objects.equals(topic, followed)) {
@@ -132,7 +133,7 @@ final class SchemaCopy {
         if (!found.batches().hasRemaining()) {
             advance(
                     ofTurn,
-                    Math.max(nextOffset, found.highWatermark())); // What was in between has been compacted away.
+                    Math.max(nextOffset, found.highWatermark())); // The offsets in between were removed by compaction.
             return;
         }
         SchemaCatalog target = catalog;
@@ -173,9 +174,9 @@ final class SchemaCopy {
     // ---- catching up
 
     /**
-     * Waits until this copy knows everything that was committed when this was called.
+     * Waits until this replica has everything that was committed at the time of the call.
      *
-     * @return whether it does; false when the log could not be read for a while
+     * @return whether it caught up; false if the log was unreadable for too long
      */
     Future<Boolean> catchUp() {
         if (followed == null && topic() == null) {
@@ -195,7 +196,7 @@ final class SchemaCopy {
         return caughtUp.future().onComplete(done -> vertx.cancelTimer(timer));
     }
 
-    /** One question at a time, for all who had come when it was asked. */
+    /** Keeps one request in flight, shared by all callers that were waiting when it was sent. */
     private void askForEnd() {
         if (asking || arriving.isEmpty()) {
             return;

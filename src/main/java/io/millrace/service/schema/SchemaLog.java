@@ -21,9 +21,9 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads {@code _schemas} on the node that leads it, from any node. Thread-safe because it has no state of its own. */
+/** Reads {@code _schemas} from its leader, on any broker. Stateless and thread-safe. */
 public final class SchemaLog {
-    /** Where the registry keeps its records: the usual name, so that a topic of another registry is found. */
+    /** The registry's topic. It has the conventional name, so that another registry's topic is picked up. */
     public static final String TOPIC = InternalTopics.SCHEMAS;
 
     private static final int PATIENCE_MS = 3_000;
@@ -44,7 +44,7 @@ public final class SchemaLog {
         this.nodeId = nodeId;
     }
 
-    /** Answers the other nodes. */
+    /** Starts serving requests from other brokers. */
     public Future<Void> serve() {
         return peers.serve(SchemaLogCall.KIND, this::readHere);
     }
@@ -53,7 +53,7 @@ public final class SchemaLog {
         return cluster.image().topic(TOPIC);
     }
 
-    /** The node that gives ids; empty while there is no topic, or nobody leads it. */
+    /** Returns the broker that assigns IDs; empty if the topic does not exist or has no leader. */
     Optional<Integer> leader() {
         return topic().map(topic -> topic.partitions().get(0))
                 .filter(partition -> partition.hasLeader())
@@ -64,18 +64,18 @@ public final class SchemaLog {
         return nodeId;
     }
 
-    /** Committed batches from an offset on; waits for the first of them no longer than the question says. */
+    /** Reads committed batches from an offset, waiting at most {@code maxWaitMs} for the first. */
     Future<Outcome<SchemaLogCall.Found>> read(long offset, int maxWaitMs) {
         return ask(new SchemaLogCall.Question(offset, READ_BYTES, maxWaitMs));
     }
 
-    /** The end of what is committed. */
+    /** Returns the high watermark. */
     Future<Outcome<Long>> end() {
         return ask(new SchemaLogCall.Question(SchemaLogCall.AT_END, 1, 0))
                 .map(outcome -> outcome.map(SchemaLogCall.Found::highWatermark));
     }
 
-    /** The one batch with an offset. */
+    /** Reads the batch that contains an offset. */
     Future<Outcome<SchemaLogCall.Found>> readOne(long offset) {
         return ask(new SchemaLogCall.Question(offset, 1, 0));
     }
@@ -107,7 +107,7 @@ public final class SchemaLog {
                 .map(outcomes -> inMemory(outcomes.get(0)));
     }
 
-    /** Copies what was found out of its file; closes the slice. */
+    /** Copies the fetched batches into memory and closes the slice. */
     private static Outcome<SchemaLogCall.Found> inMemory(Outcome<FetchedPartition> outcome) {
         if (!(outcome instanceof Outcome.Done<FetchedPartition> done)) {
             return outcome.map(unused -> SchemaLogCall.Found.NOTHING);

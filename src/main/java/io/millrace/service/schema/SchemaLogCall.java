@@ -8,18 +8,18 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
- * The question of a node to the one that leads {@code _schemas}.
+ * The RPC that reads {@code _schemas} from its leader.
  *
  * <pre>
- *  question: offset int64, bytes at most int32, wait in ms int32
- *  answer:   high watermark int64, size int32, batches
+ *  request:  offset int64, max bytes int32, max wait in ms int32
+ *  response: high watermark int64, size int32, batches
  * </pre>
  */
 final class SchemaLogCall {
     static final PeerRequest<Question, Found> KIND =
             new PeerRequest<>("schema-log", 1, new QuestionCodec(), new FoundCodec());
 
-    /** Stands for the end of the log, where there is nothing to read. */
+    /** The offset that denotes the log end, where there is nothing to read. */
     static final long AT_END = -1;
 
     private static final int MAX_BYTES = 512 << 20;
@@ -28,7 +28,7 @@ final class SchemaLogCall {
 
     record Question(long offset, int maxBytes, int maxWaitMs) {}
 
-    /** Whole batches; the first may begin before the offset that was asked for. */
+    /** Whole batches; the first may begin before the requested offset. */
     record Found(long highWatermark, ByteBuffer batches) {
         static final Found NOTHING = new Found(0, ByteBuffer.allocate(0));
     }

@@ -7,24 +7,24 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Predicate;
 
-/** Finds the schemas that records were written with, of the default context. Thread-safe in every implementation. */
+/** Looks up the writer schemas of records in the default context. Implementations must be thread-safe. */
 public interface SchemaLookup {
-    /** A schema that is at hand, without waiting; empty when it has to be fetched first, or when there is none. */
+    /** Returns a cached schema without waiting; empty if it must be fetched first or does not exist. */
     Optional<ParsedSchema> known(int id);
 
     /**
-     * The schema of an id; empty when the registry has none, or one that cannot be read. An id that is not known here yet is asked for,
-     * once for all who want it.
+     * Returns the schema with an ID; empty if it does not exist or is unreadable. Concurrent lookups of an unknown ID
+     * share one request.
      */
     Future<Optional<ParsedSchema>> find(int id);
 
-    /** The schema of a GUID, which newer clients put into the headers of records. */
+    /** Returns the schema with a GUID, which newer clients put in record headers. */
     Future<Optional<ParsedSchema>> find(UUID guid);
 
-    /** The newest version of a subject, for who writes; empty when there is no such subject. */
+    /** Returns the latest version of a subject, for writers; empty if the subject does not exist. */
     Future<Optional<Latest>> latest(String subject);
 
-    /** The same of some subjects alone: an id whose subjects are all others stands for nothing. */
+    /** Returns a lookup restricted to the given subjects. An ID that belongs only to other subjects is not found. */
     SchemaLookup seenBy(Predicate<SubjectName> subjects);
 
     /** The newest version of a subject. Immutable. */

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Takes events out of batches of {@code _schemas}. Stateless; may take its time. */
+/** Decodes events from batches of {@code _schemas}. Stateless; may be slow. */
 final class SchemaRecords {
     private static final Logger log = LoggerFactory.getLogger(SchemaRecords.class);
     private static final SchemaEventCodec CODEC = new SchemaEventCodec();
@@ -24,9 +24,9 @@ final class SchemaRecords {
     }
 
     /**
-     * Hands out the events from an offset on.
+     * Passes the events from an offset onward to the receiver.
      *
-     * @return the offset behind the last whole batch
+     * @return the offset after the last whole batch
      */
     static long read(ByteBuffer batches, long fromOffset, Receiver receiver) {
         long next = fromOffset;
@@ -36,7 +36,7 @@ final class SchemaRecords {
                 RecordBatch batch = new RecordBatch().wrap(batches, position);
                 int sizeBytes = batch.sizeBytes();
                 if (sizeBytes < RecordBatch.HEADER_BYTES || sizeBytes > batches.limit() - position) {
-                    break; // Cut off by the bound of the read: it comes with the next one.
+                    break; // Partial batch at the read limit; the next read returns it.
                 }
                 if (!batch.isControl()) {
                     read(batch, next, receiver);

@@ -23,7 +23,9 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** One look at the records of a produce request: which of them name no schema that is registered for their topic. Confined to its user. */
+/**
+ * One scan of a produce request for records that do not reference a schema registered for their topic. Not thread-safe.
+ */
 final class SchemaScan {
     private static final int MAX_FAULTS = 100;
 
@@ -41,7 +43,7 @@ final class SchemaScan {
         this.lookup = lookup;
     }
 
-    /** Reads whole batches; leaves out what is damaged, which the log refuses with its own words. */
+    /** Reads whole batches. Skips corrupt ones, which the log rejects with its own error. */
     void read(ByteBuffer records) {
         int position = records.position();
         while (records.limit() - position >= RecordBatch.HEADER_BYTES) {
@@ -72,7 +74,7 @@ final class SchemaScan {
                 }
             }
         } catch (CorruptRecordException damaged) {
-            return; // The log finds the same, and refuses the batch.
+            return; // The log detects the same corruption and rejects the batch.
         }
     }
 
@@ -119,7 +121,7 @@ final class SchemaScan {
                 : catalog.withGuid(((SchemaTag.Guid) tag).guid());
     }
 
-    /** Where a schema must be registered; empty while its name is not known. */
+    /** Returns the subject that a schema must be registered under; empty while the schema's name is unknown. */
     private Optional<String> subject(String part, List<SchemaVersion> versions, SchemaChecks.Subject strategy) {
         if (strategy == SchemaChecks.Subject.TOPIC_NAME) {
             return Optional.of(topic + "-" + part);

@@ -26,11 +26,11 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What can be asked of the registry and done with it. Questions are answered on every node; what changes something works on the node
- * that leads {@code _schemas}, and is denied with {@link Fault#NO_LEADER} elsewhere. Thread-safe because it has no state of its own.
+ * Schema registry operations. Every broker serves reads. Writes run on the leader of {@code _schemas} and fail with
+ * {@link Fault#NO_LEADER} elsewhere. Stateless and thread-safe.
  */
 public final class SchemaService {
-    /** Versions that are looked at for a schema which has its references put in, the newest ones. */
+    /** The number of most recent versions searched for a schema that has its references inlined. */
     private static final int MAX_RESOLVED = 100;
 
     private final SchemaCopy copy;
@@ -52,29 +52,29 @@ public final class SchemaService {
         this.topic = topic;
     }
 
-    // ---- questions
+    // ---- reads
 
-    /** What is known here, without waiting. */
+    /** Returns the local catalog without waiting. */
     public SchemaCatalog catalog() {
         return copy.catalog();
     }
 
-    /** What is known here, once that is all that was committed when this was called. */
+    /** Returns the local view once it has everything that was committed at the time of the call. */
     public Future<RegistryView> current() {
         return copy.catchUp().map(caughtUp -> new RegistryView(copy.catalog(), caughtUp));
     }
 
-    /** The node that leads the registry, whose topic is created where it does not exist yet. */
+    /** Returns the registry's leader, creating the topic if it does not exist. */
     public Future<Outcome<Integer>> leader() {
         return topic.leader();
     }
 
-    /** What a version consists of. */
+    /** Returns the content of a version. */
     public Future<SchemaContent> content(SchemaVersion version) {
         return texts.of(version);
     }
 
-    /** The same with its text in another form that clients may ask for; as it is for an empty one. */
+    /** Returns the content with its text in the requested format; unchanged if the format is empty. */
     public Future<SchemaContent> formatted(SchemaVersion version, SchemaContent content, String format) {
         return format.isEmpty()
                 ? Future.succeededFuture(content)
@@ -84,7 +84,7 @@ public final class SchemaService {
                                 : content);
     }
 
-    /** The version that a schema would get if it were registered, when its text is the very same; found without parsing anything. */
+    /** Returns the existing version that registration would yield if the text is identical. Parses nothing. */
     public Future<Optional<SchemaVersion>> known(SubjectName subject, SchemaContent content) {
         SubjectVersions versions = copy.catalog().versions(subject);
         return versions.latest().isEmpty()
@@ -92,7 +92,7 @@ public final class SchemaService {
                 : completed(subject, pinned(subject, content)).map(complete -> versions.find(complete, false));
     }
 
-    /** The version of a subject that a schema is, however it is written. */
+    /** Finds the version of a subject that is equivalent to a schema, regardless of formatting. */
     public Future<Ruling<Optional<SchemaVersion>>> find(
             SubjectName subject, SchemaContent content, boolean normalize, boolean withDeleted) {
         return canonical(subject, content, normalize).compose(ruling -> {
@@ -108,7 +108,7 @@ public final class SchemaService {
         });
     }
 
-    /** The version that is a schema, or that refers to what the schema has put in. */
+    /** Finds the version that equals a schema, or that references what the schema has inlined. */
     Future<Optional<SchemaVersion>> find(SubjectName subject, Candidate candidate, boolean withDeleted) {
         SubjectVersions versions = copy.catalog().versions(subject);
         Optional<SchemaVersion> same = versions.find(candidate.content(), withDeleted);
@@ -129,7 +129,7 @@ public final class SchemaService {
         return found.future();
     }
 
-    /** One version after the other, the newest first, and none is remembered for the next one. */
+    /** Tries the versions sequentially, newest first, without retaining earlier ones. */
     private void resolve(
             Candidate candidate, List<SchemaVersion> referring, int index, Promise<Optional<SchemaVersion>> found) {
         if (index < 0) {
@@ -150,7 +150,7 @@ public final class SchemaService {
                 .onFailure(found::fail);
     }
 
-    /** Where nothing but metadata and rules was sent, they are for the latest schema. */
+    /** A request with only metadata and rules applies them to the latest schema. */
     Future<SchemaContent> withText(SubjectName subject, SchemaContent sent) {
         Optional<SchemaVersion> latest = copy.catalog().versions(subject).latest();
         return !sent.text().isEmpty() || latest.isEmpty()
@@ -160,7 +160,7 @@ public final class SchemaService {
                                 known.type(), known.text(), known.references(), sent.metadata(), sent.ruleSet()));
     }
 
-    /** A schema with the metadata and rules that it gets without having them itself. */
+    /** Returns the schema with its inherited metadata and rules. */
     Future<SchemaContent> completed(SubjectName subject, SchemaContent content) {
         SchemaCatalog catalog = copy.catalog();
         if (catalog.settings().modeInForce(subject).takesIds()) {
@@ -175,7 +175,7 @@ public final class SchemaService {
                         .map(previous -> DataContract.completed(content, previous, settings, next));
     }
 
-    /** The schema with the versions that {@code -1} in its references stands for: what an id means must not change later. */
+    /** Resolves version {@code -1} in references to fixed versions, because the meaning of an ID must never change. */
     private SchemaContent pinned(SubjectName subject, SchemaContent content) {
         return content.withReferences(content.references().stream()
                 .map(reference -> reference.version() != SchemaReference.LATEST
@@ -189,7 +189,7 @@ public final class SchemaService {
                 .toList());
     }
 
-    /** A schema that was understood, with the text that is stored for it. Immutable. */
+    /** A parsed schema and the text to store for it. Immutable. */
     record Candidate(SchemaContent content, ParsedSchema schema) {
         Candidate with(SchemaContent other) {
             return new Candidate(other, schema);
@@ -210,9 +210,9 @@ public final class SchemaService {
         });
     }
 
-    // ---- changes, on the leader
+    // ---- writes, on the leader
 
-    /** Has the registry decide on a wish. */
+    /** Submits a command to the registry coordinator. */
     public <T> Future<Ruling<T>> submit(SchemaCommand<T> command) {
         Optional<CoordinatorShard<SchemaEvent>> shard = shards.find(0);
         return shard.isEmpty()
@@ -232,7 +232,7 @@ public final class SchemaService {
         };
     }
 
-    /** Hides a version, the latest unless a number says another one, or removes one that is hidden. */
+    /** Soft-deletes a version, by default the latest, or permanently deletes a soft-deleted one. */
     public Future<Ruling<Integer>> deleteVersion(SubjectName subject, Optional<Integer> number, boolean permanent) {
         return copy.catchUp().compose(caughtUp -> {
             var versions = copy.catalog().versions(subject);

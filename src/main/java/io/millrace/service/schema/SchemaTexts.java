@@ -14,13 +14,13 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * The texts of registered schemas. They stay in the log; those that were read last are kept, up to a number of characters. Thread-safe
- * because the cache is.
+ * Loads the texts of registered schemas from the log and caches the most recently read, up to a character limit.
+ * Thread-safe because the cache is.
  */
 final class SchemaTexts {
     private static final long MAX_CHARS =
             Math.min(16 << 20, Runtime.getRuntime().maxMemory() / 32);
-    /** What an entry takes beside its text. */
+    /** The overhead of an entry, in addition to its text. */
     private static final int ENTRY_CHARS = 300;
 
     private static final int ATTEMPTS = 5;
@@ -42,7 +42,7 @@ final class SchemaTexts {
         this.copy = copy;
     }
 
-    /** What a version consists of; failed when its record cannot be read. */
+    /** Returns the content of a version. Fails if its record cannot be read. */
     Future<SchemaContent> of(SchemaVersion version) {
         Key key = new Key(version.type(), version.guid());
         SchemaContent known = recent.getIfPresent(key);
@@ -63,7 +63,7 @@ final class SchemaTexts {
                 return Future.failedFuture(
                         new IllegalStateException("Failed to read the record of " + version + ": " + answer));
             }
-            // Its record was written anew, and the old one compacted away; or there is another leader.
+            // The record was rewritten and the old one compacted away, or the leader has changed.
             return copy.catchUp().compose(caughtUp -> read(newest(version), attempts - 1));
         });
     }
@@ -78,7 +78,7 @@ final class SchemaTexts {
         return content.stream().findFirst();
     }
 
-    /** Another version with the same content does as well. */
+    /** Any version with the same content will do. */
     private SchemaVersion newest(SchemaVersion version) {
         return copy.catalog().withId(version.subject().context(), version.id()).stream()
                 .filter(other -> other.guid().equals(version.guid()))

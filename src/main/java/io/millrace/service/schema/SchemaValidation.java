@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Lets only records into a topic that name a schema which is registered for it. What does not fit at first may be news: then the copy
- * catches up, and the records are looked at again. Thread-safe because it has no state of its own.
+ * Accepts only records that reference a schema registered for their topic. A mismatch may be caused by a recent
+ * registration, so the local replica catches up and the records are checked again. Stateless and thread-safe.
  */
 final class SchemaValidation implements RecordGuard {
     private static final int ROUNDS = 3;

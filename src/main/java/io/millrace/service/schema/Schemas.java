@@ -10,7 +10,7 @@ import io.millrace.service.metadata.InternalTopicService;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
 
-/** The schema registry of one node, put together. It costs nothing until somebody asks it. Immutable. */
+/** Wires together a broker's schema registry. It costs nothing until first use. Immutable. */
 public final class Schemas {
     private static final int WORKERS = 2;
 
@@ -20,10 +20,10 @@ public final class Schemas {
     private final RecordGuard validation;
 
     /**
-     * The registry of a node.
+     * Creates a broker's registry.
      *
-     * @param shards what coordinates {@code _schemas} while this node leads it
-     * @param wanted what the topic is like when it is created
+     * @param shards the coordinator of {@code _schemas} while this broker leads it
+     * @param wanted the settings that the topic is created with
      */
     public Schemas(
             Vertx vertx,
@@ -51,12 +51,12 @@ public final class Schemas {
         return registrations;
     }
 
-    /** Looks at records that are produced to topics which want that. */
+    /** Returns the validator for topics that have schema validation enabled. */
     public RecordGuard validation() {
         return validation;
     }
 
-    /** Schemas by the ids that records name. */
+    /** Returns the lookup of schemas by the IDs in records. */
     public SchemaLookup lookup() {
         return lookup;
     }

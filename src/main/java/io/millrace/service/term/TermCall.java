@@ -7,13 +7,13 @@ import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
 
-/** A leader's question to a replica whether it follows in a term, as bytes. Stateless. */
+/** Encodes the RPC with which a leader checks that a replica follows it in a leader epoch. Stateless. */
 final class TermCall {
     static final PeerRequest<Term, Boolean> KIND = new PeerRequest<>("term", 1, new TermCodec(), new FollowsCodec());
 
     private TermCall() {}
 
-    /** A term of leadership over a partition. Immutable. */
+    /** A partition's leader epoch. Immutable. */
     record Term(TopicId topicId, int partition, int leaderEpoch) {}
 
     private static final class TermCodec implements PeerCodec<Term> {

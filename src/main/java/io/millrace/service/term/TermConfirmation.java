@@ -22,14 +22,12 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Confirms a term without trusting a clock, in one of two ways.
+ * Confirms that a leader epoch is still current without relying on clocks, in one of two ways.
  *
- * <ol>
- *   <li>Every follower that may be in sync says that it follows in the term. The next leader is one of them, and stops following before
- *       it leads. This is the rule, and touches no disk.
- *   <li>Where one is silent or behind, a change of nothing is committed to metadata in which the term goes on. To wait for that follower
- *       would be in vain: only a write takes it out of the in-sync set, and none may come.
- * </ol>
+ * <ol> <li>Every follower that may be in sync confirms that it follows in the epoch. The next leader is one of them,
+ * and it stops following before it leads. This is the normal path and needs no disk I/O. <li>If a follower is
+ * unresponsive or behind, a no-op is committed to the metadata, conditional on the epoch. Waiting for that follower
+ * would not help: only a write removes it from the ISR, and there may be none. </ol>
  *
  * <p>Thread-safe because it has no mutable state.
  */
@@ -55,7 +53,7 @@ public final class TermConfirmation implements TermCheck {
         this.peers = peers;
     }
 
-    /** Answers leaders from now on. */
+    /** Starts serving requests from leaders. */
     public Future<Void> serve() {
         return peers.serve(TermCall.KIND, term -> Future.succeededFuture(Outcome.done(follows(term))));
     }
@@ -83,7 +81,7 @@ public final class TermConfirmation implements TermCheck {
                 .otherwise(failed -> doubt("leadership could not be confirmed: " + failed.getMessage()));
     }
 
-    /** Not by a node that runs alone, and not while some are of a version that does not answer. */
+    /** Followers are not queried on a standalone broker, or while some brokers run a version without this RPC. */
     private boolean areAsked() {
         return cluster.level() >= ChangeKind.TERM_CHECKS.number();
     }

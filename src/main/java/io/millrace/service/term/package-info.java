@@ -1,6 +1,6 @@
 /**
- * Whether this node still leads a partition, by the word of others. May use cluster, cluster.controller, cluster.runtime, common,
- * coordinator.runtime, partition, partition.role, peer and replica.
+ * Confirms with other brokers that this broker still leads a partition. May use cluster, cluster.controller,
+ * cluster.runtime, common, coordinator.runtime, partition, partition.role, peer and replica.
  */
 @NullMarked
 package io.millrace.service.term;

@@ -9,10 +9,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
 /**
- * Hands out producer ids from blocks that the cluster's metadata has given away for good before their first id is used.
+ * Allocates producer IDs from blocks that are durably reserved in the cluster metadata before their first use.
  *
- * <p>Thread-safe because an id is taken by one atomic increment. Callers that find the block spent at the same moment each
- * claim a block: ids are wasted then, but none is handed out twice, and the claims share a commit.
+ * <p>Thread-safe because an ID is taken with one atomic increment. Callers that find the block exhausted at the same
+ * time each claim a new block. This wastes IDs but never issues one twice, and the claims share a commit.
  */
 public final class BlockProducerIds implements ProducerIdService {
     private static final short FIRST_EPOCH = 0;
@@ -23,9 +23,9 @@ public final class BlockProducerIds implements ProducerIdService {
     private volatile Block block = new Block(0, 0);
 
     /**
-     * Ids from the cluster's metadata.
+     * Creates the allocator.
      *
-     * @param leastId ids below it are not given out any more, although they were claimed
+     * @param leastId IDs below this are no longer issued, even if already claimed
      */
     public BlockProducerIds(MetadataCommands metadata, Controller controller, LongSupplier leastId) {
         this.leastId = leastId;
@@ -47,7 +47,7 @@ public final class BlockProducerIds implements ProducerIdService {
                 }));
     }
 
-    /** Ids of one claim that are left. Thread-safe because taking one is atomic. */
+    /** The remaining IDs of one block. Thread-safe because taking one is atomic. */
     private static final class Block {
         private final AtomicLong next;
         private final long endExclusive;

@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Lets coordinators of groups write the markers of their own partitions, because offsets count from there on; all other markers
- * go to the partitions. Thread-safe because it has no mutable state.
+ * Routes markers for group partitions through the group coordinators, because the marker makes transactional offset
+ * commits take effect. All other markers go directly to their partitions. Thread-safe because it has no mutable state.
  */
 public final class GroupTransactionMarkers implements TransactionMarkers {
     private static final short EPOCH_PER_TRANSACTION = 2;
@@ -23,9 +23,9 @@ public final class GroupTransactionMarkers implements TransactionMarkers {
     private final CoordinatorDirectory<GroupEvent> groups;
 
     /**
-     * Puts the coordinators of groups in front of the partitions.
+     * Creates the router.
      *
-     * @param partitions writes to all but the partitions of the groups
+     * @param partitions the writer for all partitions except those of group coordinators
      */
     public GroupTransactionMarkers(TransactionMarkers partitions, CoordinatorDirectory<GroupEvent> groups) {
         this.partitions = partitions;

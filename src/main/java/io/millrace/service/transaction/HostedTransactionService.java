@@ -29,8 +29,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Finds the shard that coordinates a transactional id on this node, and brings it the producer ids it needs. Thread-safe because
- * it has no mutable state.
+ * Routes requests to the local shard that coordinates a transactional ID, and supplies it with producer IDs.
+ * Thread-safe because it has no mutable state.
  */
 public final class HostedTransactionService implements TransactionService {
     private final CoordinatorDirectory<TransactionEvent> shards;
@@ -47,8 +47,8 @@ public final class HostedTransactionService implements TransactionService {
     @Override
     public Future<Outcome<ProducerIdentity>> begin(
             String transactionalId, int timeoutMs, Optional<ProducerIdentity> expected) {
-        // A fresh id comes along although it is seldom used: that costs an increment, and asking twice would cost a
-        // turn.
+        // Always pass a fresh ID, although it is rarely used: an increment is cheaper than a second round trip to the
+        // shard.
         return producerIds
                 .next()
                 .compose(next -> next instanceof Outcome.Done<ProducerIdService.ProducerIdentity> fresh
@@ -87,7 +87,7 @@ public final class HostedTransactionService implements TransactionService {
                                 Optional.of(((Outcome.Refused<AddPartitions.Reply>) outcome).refusal())));
     }
 
-    /** What is not in the image cannot get a marker: it must not become part of a transaction. */
+    /** A partition that is not in the metadata image cannot get a marker, so it must not join a transaction. */
     private Optional<Refusal> absence(TopicPartition partition) {
         boolean known = cluster.image()
                 .topic(partition.topic())

@@ -9,7 +9,10 @@ import io.millrace.coordinator.runtime.Effects;
 import io.millrace.coordinator.runtime.ServingShard;
 import java.util.List;
 
-/** Asks coordinators of transactions what coordinators of groups want to know. Thread-safe because it has no mutable state. */
+/**
+ * Sends the group coordinators' verification requests to transaction coordinators. Thread-safe because it has no
+ * mutable state.
+ */
 public final class OffsetTransactionEffects implements Effects {
     private final TransactionVerification coordinators;
 
@@ -38,7 +41,7 @@ public final class OffsetTransactionEffects implements Effects {
         });
     }
 
-    /** A client that hears of another coordinator would look for that of its group, which is the wrong one. */
+    /** A coordinator error would make the client rediscover its group coordinator, which is the wrong one. */
     private static Refusal asRefusalOfCommit(Refusal refusal) {
         return switch (refusal.reason()) {
             case NOT_COORDINATOR, COORDINATOR_LOAD_IN_PROGRESS, NODE_NOT_AVAILABLE, THROTTLED ->

@@ -3,7 +3,7 @@ package io.millrace.service.transaction;
 import io.millrace.common.Outcome;
 import io.vertx.core.Future;
 
-/** Hands out producer ids for idempotence. */
+/** Allocates IDs for idempotent producers. */
 public interface ProducerIdService {
     /** A fresh id with epoch 0; never handed out twice in the life of the cluster, restarts included. */
     Future<Outcome<ProducerIdentity>> next();

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Has markers written by the leaders of their partitions, wherever they are. Thread-safe because it has no mutable state. */
+/** Routes transaction markers to the leaders of their partitions. Thread-safe because it has no mutable state. */
 public final class RoutedTransactionMarkers implements TransactionMarkers {
     /** Longer than a leader waits for its in-sync replicas. */
     private static final long TIMEOUT_MS = 10_000;
@@ -29,7 +29,7 @@ public final class RoutedTransactionMarkers implements TransactionMarkers {
         this.peers = peers;
     }
 
-    /** Has this node answer for the partitions that it leads. */
+    /** Starts serving marker requests for the partitions that this broker leads. */
     public static Future<Void> serve(PeerCalls peers, TransactionMarkers here) {
         return peers.serve(
                 TransactionMessages.MARKERS, marker -> here.write(marker).map(Outcome::done));

@@ -15,7 +15,7 @@ import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
 
-/** Asks the coordinator of a transaction, wherever it is. Thread-safe because it has no mutable state. */
+/** Routes verification requests to the transaction's coordinator. Thread-safe because it has no mutable state. */
 public final class RoutedTransactionVerification implements TransactionVerification {
     private static final long TIMEOUT_MS = 5_000;
 
@@ -27,7 +27,7 @@ public final class RoutedTransactionVerification implements TransactionVerificat
         this.peers = peers;
     }
 
-    /** Has this node answer for the transactional ids that it coordinates. */
+    /** Starts serving verification requests for the transactional IDs that this broker coordinates. */
     public static Future<Void> serve(PeerCalls peers, TransactionService here) {
         return peers.serve(
                 TransactionMessages.CHECK,

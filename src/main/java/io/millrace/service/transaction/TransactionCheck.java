@@ -4,10 +4,10 @@ import io.millrace.common.TopicPartition;
 import java.util.List;
 
 /**
- * A question to the coordinator of a transaction before something is appended in it. Immutable.
+ * A verification request to the transaction coordinator, sent before a transactional append. Immutable.
  *
- * @param adds whether partitions that do not belong to the transaction yet are made to (clients of transaction version 2);
- *     otherwise they are refused
+ * @param adds whether partitions that are not yet in the transaction are added (transaction version 2); otherwise they
+ *     are rejected
  */
 public record TransactionCheck(
         String transactionalId, long producerId, short producerEpoch, List<TopicPartition> partitions, boolean adds) {

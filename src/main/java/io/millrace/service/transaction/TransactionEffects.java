@@ -23,10 +23,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Carries out what transaction coordinators decide: has markers written, round by round, until each partition has its own or is
- * gone; fetches producer ids. Tries again for as long as the shard is served here.
+ * Executes the side effects of transaction coordinators. It writes markers, in rounds, until each partition has one or
+ * is deleted, and it fetches producer IDs. Retries for as long as this broker serves the shard.
  *
- * <p>Thread-safe because its rounds are confined to the context of their shard. Bounded by the transactions that are prepared.
+ * <p>Thread-safe because each round is confined to its shard's context. Bounded by the prepared transactions.
  */
 public final class TransactionEffects implements Effects {
     private static final Logger log = LoggerFactory.getLogger(TransactionEffects.class);
@@ -93,7 +93,7 @@ public final class TransactionEffects implements Effects {
         return left;
     }
 
-    /** Whether a refused marker is not needed any more. */
+    /** Returns whether a rejected marker is no longer needed. */
     private boolean isOver(WriteMarkers wanted, TopicPartition partition, Refusal refusal, ServingShard shard) {
         if (refusal.reason() == Reason.INVALID_PRODUCER_EPOCH
                 || refusal.reason() == Reason.TRANSACTION_COORDINATOR_FENCED) {
@@ -109,8 +109,8 @@ public final class TransactionEffects implements Effects {
     }
 
     /**
-     * Whether a partition was deleted. Only an image that knows the term of the shard can tell: it is newer than all topics that
-     * the shard's transactions have touched, whereas a node that has just started shows an older one for a moment.
+     * Returns whether a partition was deleted. Only an image that includes the shard's epoch can tell, because it is
+     * newer than all topics in the shard's transactions. A broker that has just started briefly has an older image.
      */
     private static boolean isGone(ClusterImage image, TopicPartition partition, ServingShard shard) {
         return registration(image, shard.topicPartition())
@@ -137,7 +137,7 @@ public final class TransactionEffects implements Effects {
         });
     }
 
-    /** Tells the machine, again if it is too busy to hear it. */
+    /** Submits a command to the state machine, retrying while it is busy. */
     private void tell(TransactionCommand<?> news, ServingShard shard, long pauseMs) {
         if (shard.isServing()) {
             shard.submit(news).onSuccess(outcome -> {

@@ -4,12 +4,12 @@ import io.millrace.common.TopicPartition;
 import java.util.List;
 
 /**
- * The outcome of a transaction, to be written to the partitions it touched. Immutable.
+ * The outcome of a transaction, to be written to its partitions. Immutable.
  *
- * @param producerEpoch epoch of the marker: that of the transaction, or with transaction version 2 the one behind it
- * @param coordinatorEpoch leader epoch of the coordinator's partition; an older one than a partition has seen is refused
- * @param commit otherwise the transaction is aborted
- * @param transactionVersion 2 when the producer's epoch grows with each transaction (KIP-890), otherwise 0 or 1
+ * @param producerEpoch the marker's epoch: the transaction's, or the next one with transaction version 2
+ * @param coordinatorEpoch the leader epoch of the coordinator's partition; rejected if a partition has seen a newer one
+ * @param commit true to commit, false to abort
+ * @param transactionVersion 2 if the producer epoch is bumped for each transaction (KIP-890), otherwise 0 or 1
  */
 public record TransactionMarker(
         long producerId,
@@ -22,7 +22,7 @@ public record TransactionMarker(
         partitions = List.copyOf(partitions);
     }
 
-    /** The same outcome for other partitions. */
+    /** Returns a copy with different partitions. */
     public TransactionMarker withPartitions(List<TopicPartition> others) {
         return new TransactionMarker(producerId, producerEpoch, coordinatorEpoch, commit, transactionVersion, others);
     }

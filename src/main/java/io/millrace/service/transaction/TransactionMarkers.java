@@ -6,16 +6,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Writes outcomes of transactions to partitions. Doing so twice is harmless, and the coordinator does it again until each
- * partition has the marker or is gone.
+ * Writes transaction markers to partitions. Duplicates are harmless; the coordinator retries until each partition has
+ * the marker or is deleted.
  */
 public interface TransactionMarkers {
     /**
      * Writes one marker to each of its partitions, with acks=all.
      *
-     * @return for each partition in order: empty when the marker is committed there, otherwise why not. {@code
-     *     TRANSACTION_COORDINATOR_FENCED} and {@code INVALID_PRODUCER_EPOCH} say that a newer coordinator or producer was there
-     *     before: trying again is of no use. {@code UNKNOWN_TOPIC_OR_PARTITION}, {@code NOT_LEADER} and all others are tried again
+     * @return for each partition in order: empty if the marker is committed, otherwise the error. {@code
+     *     TRANSACTION_COORDINATOR_FENCED} and {@code INVALID_PRODUCER_EPOCH} mean that a newer coordinator or producer
+     *     has written, and are not retriable. {@code UNKNOWN_TOPIC_OR_PARTITION}, {@code NOT_LEADER} and all others are
+     *     retried
      */
     Future<List<Optional<Refusal>>> write(TransactionMarker marker);
 }

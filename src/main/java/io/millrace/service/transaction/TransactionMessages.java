@@ -15,12 +15,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What nodes say to each other about transactions. Stateless. Counts are 4 bytes, texts as by {@code writeUTF}.
+ * Encodes the inter-broker transaction messages. Stateless. Counts are 4 bytes; strings are written by {@code
+ * writeUTF}.
  *
  * <pre>
- *   marker:  producer id 8, producer epoch 2, coordinator epoch 4, commit 1, transaction version 2, partitions
- *   check:   transactional id, producer id 8, producer epoch 2, adds 1, partitions
- *   answers: count, for each partition: refused 1, then if so reason, sentence
+ *   marker:  producer ID 8, producer epoch 2, coordinator epoch 4, commit 1, transaction version 2, partitions
+ *   check:   transactional ID, producer ID 8, producer epoch 2, adds 1, partitions
+ *   results: count, for each partition: failed 1, then if so reason, message
  *   partitions: count, for each: topic, partition 4
  * </pre>
  */
@@ -35,7 +36,7 @@ final class TransactionMessages {
 
     private TransactionMessages() {}
 
-    /** The answers of another node; if it gave none, that for every partition. */
+    /** Returns another broker's per-partition results, or the RPC's error for every partition. */
     static List<Optional<Refusal>> forEach(List<TopicPartition> partitions, Outcome<List<Optional<Refusal>>> answer) {
         if (answer instanceof Outcome.Done<List<Optional<Refusal>>> done
                 && done.value().size() == partitions.size()) {
@@ -57,7 +58,7 @@ final class TransactionMessages {
         }
     }
 
-    /** The list grows as elements are really there, so that a damaged count costs no memory. */
+    /** The list is not presized, so that a corrupt count cannot cause a large allocation. */
     private static List<TopicPartition> readPartitions(DataInput in) throws IOException {
         int count = in.readInt();
         List<TopicPartition> partitions = new ArrayList<>();

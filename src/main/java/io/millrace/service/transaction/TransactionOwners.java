@@ -17,10 +17,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Which clients last took the transactional ids that this node coordinates, or began or ended a transaction with them. In no log:
- * every node hears it from the coordinator, and believes it when it becomes the next one.
+ * Tracks the client that last initialized each transactional ID coordinated here, or began or ended a transaction with
+ * it. Not persisted: the coordinator broadcasts it, and a broker uses it if it becomes the next coordinator.
  *
- * <p>Owned by one event loop; any thread may call. Bounded: ids that were asked or heard of the longest ago are forgotten first.
+ * <p>Owned by one event loop; any thread may call it. Bounded: the least recently used IDs are evicted first.
  */
 public final class TransactionOwners {
     static final String ADDRESS = "millrace.transaction-owners";
@@ -34,22 +34,22 @@ public final class TransactionOwners {
     private final Context context;
     private final Map<String, Seen> seen;
 
-    /** A client as its requests name it. */
+    /** A client, as identified by its requests. */
     public record Owner(String clientId, String clientHost) {
         public Owner {
             clientId = clientId.substring(0, Math.min(clientId.length(), SHOWN_CLIENT_CHARS));
         }
     }
 
-    /** An owner, in the term of the coordinator that heard of it. */
+    /** An owner and the coordinator epoch in which it was seen. */
     private record Seen(Owner owner, int coordinatorEpoch) {
-        /** A coordinator of a later term but one may not have heard of an owner in between. */
+        /** After more than one epoch change, an owner in between may have been missed. */
         boolean countsIn(int term) {
             return term == coordinatorEpoch || term == coordinatorEpoch + 1;
         }
     }
 
-    /** Owners of the ids that a node coordinates. */
+    /** Creates the tracker for one broker. */
     public TransactionOwners(Vertx vertx, ClusterView cluster, int nodeId) {
         this(vertx, cluster, nodeId, MOST_IDS);
     }
@@ -70,10 +70,13 @@ public final class TransactionOwners {
         events.<JsonObject>consumer(ADDRESS, message -> heard(message.body()));
     }
 
-    /** Remembers who has an id, and tells the other nodes when that is news; whoever does not coordinate the id does not know. */
+    /**
+     * Records the owner of an ID and notifies the other brokers of a change. Ignored unless this broker coordinates the
+     * ID.
+     */
     public void saw(String transactionalId, Owner owner) {
         if (transactionalId.length() > MAX_ID_CHARS) {
-            return; // So many of that length would not be bounded in bytes.
+            return; // Entries this long would break the memory bound.
         }
         termOf(transactionalId)
                 .ifPresent(term -> context.runOnContext(write -> {
@@ -84,7 +87,7 @@ public final class TransactionOwners {
                 }));
     }
 
-    /** Nobody waits for that: what is lost is shown as not known after a move of the coordinator. */
+    /** Fire and forget: if the message is lost, the owner is shown as unknown after the coordinator moves. */
     private void tell(String transactionalId, Seen now) {
         events.publish(
                 ADDRESS,
@@ -98,7 +101,7 @@ public final class TransactionOwners {
 
     private void heard(JsonObject told) {
         if (Integer.valueOf(nodeId).equals(told.getInteger("node"))) {
-            return; // Its own word comes back late, and would take the place of an owner that came since.
+            return; // This broker's own message arrives late and could overwrite a newer owner.
         }
         Owner owner = new Owner(told.getString("client_id"), told.getString("client_host"));
         Seen theirs = new Seen(owner, told.getInteger("term"));
@@ -108,7 +111,7 @@ public final class TransactionOwners {
                 (known, heard) -> known.coordinatorEpoch() > heard.coordinatorEpoch() ? known : heard));
     }
 
-    /** The owners of some ids; those that are not known are missing. */
+    /** Returns the owners of the given IDs, omitting unknown ones. */
     public Future<Map<String, Owner>> of(Collection<String> transactionalIds) {
         Promise<Map<String, Owner>> found = Promise.promise();
         context.runOnContext(read -> {
@@ -124,7 +127,10 @@ public final class TransactionOwners {
         return found.future();
     }
 
-    /** The term in which this node coordinates an id: whoever came in another one may have been followed elsewhere. */
+    /**
+     * Returns the epoch in which this broker coordinates an ID. An owner from another epoch may have been replaced
+     * elsewhere.
+     */
     private Optional<Integer> termOf(String transactionalId) {
         return cluster.image()
                 .topic(InternalTopics.TRANSACTION_STATE)

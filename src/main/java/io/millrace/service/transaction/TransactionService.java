@@ -11,17 +11,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Transactional ids, as far as this node coordinates them; for others everything is refused with NOT_COORDINATOR. Answers come
- * once what they rest on is committed.
+ * Operations on the transactional IDs that this broker coordinates; other IDs fail with NOT_COORDINATOR. A response is
+ * sent only after the state it depends on is committed.
  */
 public interface TransactionService {
-    /** Gives a producer the id, and fences whoever had it before. */
+    /** Initializes a producer with the transactional ID and fences the previous one. */
     Future<Outcome<ProducerIdentity>> begin(String transactionalId, int timeoutMs, Optional<ProducerIdentity> expected);
 
     /**
      * Adds partitions to the transaction, or verifies that they belong to it.
      *
-     * @return for each partition in order why not; empty where it is done
+     * @return for each partition in order, the error, or empty on success
      */
     Future<List<Optional<Refusal>>> add(AddPartitions command);
 
@@ -29,17 +29,17 @@ public interface TransactionService {
     Future<Optional<Refusal>> addOffsets(String transactionalId, ProducerIdentity producer, String groupId);
 
     /**
-     * Ends a transaction; its outcome is decided when this is answered, and visible soon after.
+     * Ends a transaction. The outcome is final on completion and becomes visible soon after.
      *
-     * @param clientVersion 2 when the producer takes another epoch for its next transaction
-     * @return the identity with which the producer goes on
+     * @param clientVersion 2 if the producer uses a new epoch for its next transaction
+     * @return the producer ID and epoch to continue with
      */
     Future<Outcome<ProducerIdentity>> end(
             String transactionalId, ProducerIdentity producer, boolean commit, int clientVersion);
 
-    /** How a transactional id stands. */
+    /** Returns the state of a transactional ID. */
     Future<Outcome<Transaction>> describe(String transactionalId);
 
-    /** The transactional ids that this node coordinates; refused while some of them are being loaded. */
+    /** Lists the transactional IDs that this broker coordinates. Fails while any shard is loading. */
     Future<Outcome<ListTransactions.Reply>> list(ListTransactions command);
 }
