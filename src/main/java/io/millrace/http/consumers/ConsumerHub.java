@@ -322,7 +322,7 @@ public final class ConsumerHub {
         long nowMs = nowMs();
         shares.check(nowMs, nowMs - idleTimeoutMs);
         List<Consumer> idle = new ArrayList<>();
-        for (Consumer consumer : List.copyOf(consumers.values())) { // A consumer that is gone is removed immediately.
+        for (Consumer consumer : List.copyOf(consumers.values())) { // Copied because gone() removes entries.
             if (!consumer.polling() && nowMs - consumer.lastUsedMs > patienceMs(consumer)) {
                 idle.add(consumer);
             } else if (consumer.subscribed() && nowMs >= consumer.nextHeartbeatMs) {

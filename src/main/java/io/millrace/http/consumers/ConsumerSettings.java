@@ -37,7 +37,7 @@ record ConsumerSettings(
         NONE
     }
 
-    /** Two flags are synonyms: the first is the Strimzi bridge's, and the second is Confluent's, as is {@code id}. */
+    /** The first auto-commit flag is the Strimzi bridge's. Its synonym and {@code id} are Confluent's. */
     static final BodySchema BODY = object().with("name", text())
             .with("id", text())
             .with("type", oneOf("consumer", "share"))
@@ -63,9 +63,8 @@ record ConsumerSettings(
         body.text("type").filter(type -> !type.equals("consumer")).ifPresent(type -> {
             throw bad("Unknown consumer type '" + type + "'. Valid values: consumer, share.");
         });
-        body.text(
-                "id"); // Distinguished the proxy instances of a cluster. The name is enough here, because any broker
-                       // serves any consumer.
+        body.text("id"); // Distinguished the proxy instances of a cluster. The name is enough here, because any broker
+        // serves any consumer.
         ConsumerSettings settings = new ConsumerSettings(
                 name,
                 format(body.text("format").orElse("binary")),

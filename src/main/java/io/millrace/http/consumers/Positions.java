@@ -102,8 +102,7 @@ final class Positions {
     }
 
     /**
-     * If the consumer starts at the end of newly assigned partitions, looks up their end offsets and reports them to
-     * the group. Returns true if any were found.
+     * If the consumer starts at the end of newly assigned partitions, looks up their end offsets and, with auto-commit, commits them. Returns true if any were found.
      */
     Future<Boolean> lookAtEnds(Set<TopicIdPartition> assigned) {
         List<TopicIdPartition> got =

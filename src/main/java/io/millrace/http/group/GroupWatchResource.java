@@ -77,8 +77,7 @@ public final class GroupWatchResource {
     }
 
     /**
-     * Fails if the group does not exist. A missing history does not prove that, because the group may not have been
-     * checked yet.
+     * Fails if the group does not exist. An existing group also has no history until its first check.
      */
     private Future<Void> known(String group) {
         return insight.lag(group).map(Problems::valueOf).mapEmpty();

@@ -114,7 +114,7 @@ final class SearchReads {
                                 last)));
     }
 
-    /** The gap is unbounded if the partition leader does not report its end. */
+    /** If the leader does not report where the gap ends, the gap is empty and the scan cannot skip it. */
     private Future<Gap> gap(PartitionWalk walk, String sentence) {
         return offsets.find(partition(walk), new OffsetQuery.EarliestReadable(walk.next()))
                 .map(Problems::valueOf)

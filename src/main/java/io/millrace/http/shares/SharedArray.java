@@ -88,7 +88,7 @@ final class SharedArray {
             unreadable = unreadable.or(() -> Optional.of(mismatch));
             say(place, record.offset(), Verdict.RELEASE);
         } catch (SchemaNeeded later) {
-            say(place, record.offset(), Verdict.RELEASE); // This many schemas take several polls to fetch.
+            say(place, record.offset(), Verdict.RELEASE); // A later poll fetches the remaining schemas.
         }
     }
 
