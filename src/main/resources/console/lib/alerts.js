@@ -56,13 +56,13 @@ export const loud = (alerts = []) => alerts.filter(({ muted }) => !muted);
 export const useAlertTally = () => loud(useAlerts().value?.alerts).length;
 
 /** The broker's name for the alert about a stalled group. */
-export const STALLED = 'standstill';
+export const STALLED = 'group_stalled';
 
 const RANK = { critical: 0, warning: 1, notice: 2 };
 
 /** Causes sort before their effects, and data loss sorts first among a group's alerts. Unlisted alerts sort in the middle. */
-const WEIGHT = { no_quorum: -1, 'data-loss': 0, poison: 1, 'no-owner': 1, [STALLED]: 1, rebalances: 3, under_replicated: 3, lag: 4 };
-const weight = ({ alert }) => WEIGHT[alert] ?? 2;
+const WEIGHT = { no_quorum: -1, 'data-loss': 0, poison: 1, unassigned_partitions: 1, [STALLED]: 1, rebalances: 3, under_replicated: 3, lag: 4 };
+const weight = ({ name }) => WEIGHT[name] ?? 2;
 
 /** Sorts by severity, then by weight, then oldest first. */
 export const byUrgency = (one, other) => RANK[one.severity] - RANK[other.severity] || weight(one) - weight(other) || (one.since ?? Infinity) - (other.since ?? Infinity);
@@ -71,4 +71,4 @@ export const byUrgency = (one, other) => RANK[one.severity] - RANK[other.severit
 export const findings = ({ alerts, young }) => [...loud(alerts), ...loud(young)].sort(byUrgency);
 
 /** The identity of an alert. */
-export const alertId = ({ alert, group, broker, path = '', link = '' }) => [alert, group ?? broker ?? '', path, link].join(' ');
+export const alertId = ({ name, group, broker, path = '', link = '' }) => [name, group ?? broker ?? '', path, link].join(' ');

@@ -26,7 +26,7 @@ function Next({ alert }) {
 }
 
 /** How the broker identifies an alert. */
-const named = ({ alert, group, broker }) => ({ alert, subject: String(group ?? broker ?? '') });
+const named = ({ name, group, broker }) => ({ alert: name, subject: String(group ?? broker ?? '') });
 
 const Severity = ({ alert: { severity, muted } }) => html`<${Badge} tone=${muted ? '' : severity === 'critical' ? 'bad' : 'warn'}>${severity}<//>`;
 

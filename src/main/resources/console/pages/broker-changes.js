@@ -44,7 +44,7 @@ function DrainPlan({ id, away, plan }) {
   const { moves, moving_partitions: moving, stuck_partitions: stuck } = plan;
   return html`
     <h3>${moving || stuck || !away ? `${plural(moving, 'partition')} will move` : 'The broker has no replicas to move'}</h3>
-    ${!moving && !stuck && away && html`<p>To remove it from the cluster permanently, run <code>millrace node remove ${id}</code></p>`}
+    ${!moving && !stuck && away && html`<p>To remove it from the cluster permanently, run <code>millrace broker remove ${id}</code></p>`}
     ${!moving && stuck > 0 && html`<p>No replicas can be moved at the moment. Add a broker, or start one that is down, to receive them.</p>`}
     ${stuck > 0 && html`<p><${Badge} tone="warn">${plural(stuck, 'partition')} cannot move<//> These partitions already have a replica on every other broker, are being reassigned, or have no leader.</p>`}
     ${moves.length > 0 && html`<${Table} label="Reassignments from broker ${id}" columns=${MOVE_COLUMNS} rows=${moves} rowKey=${({ topic, partition }) => `${topic}-${partition}`} />`}

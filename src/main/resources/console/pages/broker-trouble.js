@@ -17,7 +17,7 @@ const useThose = (id, state) => useLoad((signal) => get('/admin/partitions', { b
 /** A broker that is down: for how long, the affected partitions, and the recovery options. */
 export function Trouble({ broker: { id, endpoints } }) {
   const { alerts = [], young = [] } = useAlerts().value ?? {};
-  const since = [...alerts, ...young].find(({ alert, broker }) => alert === 'broker_not_active' && broker === id)?.since;
+  const since = [...alerts, ...young].find(({ name, broker }) => name === 'broker_not_active' && broker === id)?.since;
   const [way, setWay] = useState('start');
   const host = endpoints.find((each) => each.host)?.host;
   return html`<${Panel} title=${`Broker ${id} ${since ? `has been down since ${time(since)} (${duration(Date.now() - since)})` : 'is down'}`}>
@@ -31,7 +31,7 @@ export function Trouble({ broker: { id, endpoints } }) {
           <${Command} text="systemctl start millrace" /><p class="quiet">This command applies to the Debian package. To find out why the broker stopped, check the end of its log: <code>journalctl -u millrace</code>.</p>`}
         ${way === 'replace' && html`<${OnlyThere} id=${id} /><p>Start a broker with the same node ID and an empty data directory, on the same machine or on another one with the same address. It replicates its partitions from the other brokers.
           Records that existed only on the lost disk cannot be recovered.</p><${Command} text="millrace start --node-id ${id} --cluster … --data …" /><p class="quiet">Use the same <code>--cluster</code> value, listeners and ports as before.</p>`}
-        ${way === 'remove' && html`<p>Choose <em>Drain</em> above to reassign its replicas to other brokers. Then remove it from the cluster:</p><${Command} text="millrace node remove ${id}" />`}
+        ${way === 'remove' && html`<p>Choose <em>Drain</em> above to reassign its replicas to other brokers. Then remove it from the cluster:</p><${Command} text="millrace broker remove ${id}" />`}
       </section>
     </div><//>`;
 }

@@ -9,14 +9,14 @@ import { PlanDialog } from '../components/PlanDialog.js';
 const PLACES = [['auto', 'Automatic (by group type)'], ['source', 'Source topics'], ['topic', 'Another topic']];
 
 /** The number of DLQ records in a plan or a result. */
-const total = (result) => result.letters;
+const total = (result) => result.records;
 const hasRecords = (plan) => total(plan) > 0;
 
 export function RedriveDialog({ topic, choice, onDone, onClose }) {
   const [form, setForm] = useState({ to: 'auto', topic: '', rate: '' });
   const [again, setAgain] = useState(false);
   const set = (name) => (text) => setForm((before) => ({ ...before, [name]: text }));
-  const selected = Boolean(choice.letters);
+  const selected = Boolean(choice.records);
   const body = { ...choice, to: form.to, ...(form.to === 'topic' && { topic: form.topic.trim() }), ...(form.rate && !selected && { rate: Number(form.rate) }), ...(again && { again }) };
   return html`<${PlanDialog} title="Redrive records from ${topic}" action="Redrive" inputs=${[body]} ready=${form.to !== 'topic' || Boolean(form.topic.trim())} worth=${hasRecords}
       run=${(dryRun) => post(path`/admin/dead-letters/${topic}/redrive`, body, { dry_run: dryRun })} onDone=${onDone} onClose=${onClose}

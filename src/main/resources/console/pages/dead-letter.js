@@ -38,7 +38,7 @@ export default function DeadLetterPage({ params: { topic } }) {
   const records = useLoad((signal) => pagesOf(topic, { state, filter }, pages, signal), [topic, state, filter, pages]);
   if (!about.value) return html`<${Page}><${PageHead} title=${topic} />${about.error ? html`<${Failed} error=${about.error} retry=${about.reload} about=${{ list: 'topics', name: topic, href: lettersHref }} />` : html`<${Loading} what="Counting DLQ records" />`}<//>`;
   const { open, oldest_ms: oldest, reasons } = about.value;
-  const choice = chosen.size ? { letters: [...chosen.values()].map(({ partition, offset }) => ({ partition, offset })) } : filter ? { filter } : { all: true };
+  const choice = chosen.size ? { records: [...chosen.values()].map(({ partition, offset }) => ({ partition, offset })) } : filter ? { filter } : { all: true };
   const whose = chosen.size ? `${count(chosen.size)} selected` : filter ? 'matching' : 'all';
   const none = open === 0 ? 'There are no unresolved records.' : '';
   const done = () => {
@@ -76,8 +76,8 @@ async function pagesOf(topic, query, pages, signal) {
   const found = [];
   let next = {};
   while (found.length < pages * LIMIT && next) { // A request returns after a time limit, even if the page is not full.
-    const answer = await get(path`/admin/dead-letters/${topic}/letters`, { ...query, ...next, limit: LIMIT }, signal);
-    found.push(...answer.letters);
+    const answer = await get(path`/admin/dead-letters/${topic}/records`, { ...query, ...next, limit: LIMIT }, signal);
+    found.push(...answer.records);
     next = answer.next;
   }
   return { found, next };
@@ -87,7 +87,7 @@ const reasonColumns = (filter, onFilter) => [
   { key: 'reason', title: 'Reason', width: '150px', cell: ({ reason }) => html`<${Badge} tone="warn">${reason}<//>` },
   { key: 'error', title: 'Consumer error', cell: ({ error }) => error || html`<span class="quiet">none</span>` },
   { key: 'group', title: 'Group', spare: true, width: '190px', cell: ({ group }) => groupLink(group) },
-  { key: 'records', title: 'Records', number: true, width: '100px', cell: (reason) => count(reason.letters) },
+  { key: 'records', title: 'Records', number: true, width: '100px', cell: (reason) => count(reason.records) },
   { key: 'show', title: 'Show', hidden: true, width: '80px', cell: (reason) => (filter === filterOf(reason)
     ? html`<span class="quiet">shown</span>` : html`<button type="button" class="link" onClick=${() => onFilter(filterOf(reason))}>Show</button>`) },
 ];

@@ -17,9 +17,9 @@ export function Place({ group, member }) {
 export function GroupTrouble({ group }) {
   const { alerts = [], young = [] } = useAlerts().value ?? {};
   const message = stallReason(group);
-  const said = message && (group.members.length ? STALLED : 'no-owner'); // The alert that would duplicate the message.
-  const found = [...alerts, ...young].filter((alert) => alert.group === group.group && alert.alert !== said).sort(byUrgency);
+  const said = message && (group.members.length ? STALLED : 'unassigned_partitions'); // The alert that would duplicate the message.
+  const found = [...alerts, ...young].filter((alert) => alert.group === group.group && alert.name !== said).sort(byUrgency);
   const since = group.since_commit_ms === null ? null : Date.now() - group.since_commit_ms;
-  const all = message ? [{ alert: STALLED, severity: 'critical', message, since }, ...found] : found;
+  const all = message ? [{ name: STALLED, severity: 'critical', message, since }, ...found] : found;
   return all.length > 0 && html`<${Findings} label="Group problems" alerts=${all} here />`;
 }

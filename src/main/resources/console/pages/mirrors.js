@@ -26,8 +26,11 @@ const withTroubles = (topic) => ({ ...topic, troubles: topic.partitions.map(({ t
 function Loss({ link }) {
   if (link.following === 0) return 'No topics are being mirrored. All topics from this source have been promoted.';
   if (link.paused) return 'The link is paused. A failover now would lose the records produced to the source since it was paused.';
-  if (!link.lag_known) return 'It is unknown how many records a failover would lose now.';
-  if (link.ms_behind < 1_000) return link.troubles.length ? 'A failover now would lose the data that is not mirrored because of the errors below.' : 'A failover now would lose no records.';
+  if (!link.lag_known || link.unanswered.length) return 'It is unknown how many records a failover would lose now.';
+  if (link.ms_behind < 1_000) {
+    if (link.records_behind > 0) return `A failover now would lose at least ${plural(link.records_behind, 'record')}.`;
+    return link.troubles.length || link.stalled_partitions ? 'A failover now would lose the data that is not mirrored because of the errors below.' : 'A failover now would lose no records, as of the last fetch from the source.';
+  }
   const worst = link.topics.reduce((one, other) => (other.ms_behind > one.ms_behind ? other : one));
   return `A failover now would lose the records produced to ${worst.topic} in the last ${duration(link.ms_behind)}.`;
 }
@@ -38,6 +41,7 @@ function Mirror({ link }) {
   return html`<section class="mirror">
     <h2>${link.name} <span class="quiet">from ${link.source}</span></h2>
     <p><${Loss} link=${link} /></p>
+    ${link.troubles.some(({ kind }) => kind === 'offsets') && html`<p>Committed offsets are not being mirrored. After a failover, the affected consumer groups would lose their progress.</p>`}
     ${troubles.slice(0, 5).map((trouble) => html`<p class="problem" key=${trouble}>${trouble}</p>`)}
     <${Table} label=${`Topics from ${link.name}`} columns=${columns} rows=${topics} rowKey=${({ topic }) => topic} />
   </section>`;

@@ -1,5 +1,6 @@
 package io.millrace.http;
 
+import io.millrace.common.AlertNames;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -15,6 +16,7 @@ import java.util.stream.Collectors;
  */
 final class ApiDescriptions {
     private static final String RESOURCE = "openapi/descriptions.json";
+    private static final String ALERTS = "GET /admin/alerts";
 
     private final JsonObject operations;
     private final JsonObject parameters;
@@ -49,7 +51,7 @@ final class ApiDescriptions {
                     operation.put("summary", operations.getString(name));
                 }
                 if (operationFields.containsKey(name)) {
-                    operation.put("description", fieldList(name));
+                    operation.put("description", fieldList(name) + (name.equals(ALERTS) ? alertNames() : ""));
                 }
                 operation.getJsonArray("parameters").forEach(each -> describe(name, (JsonObject) each));
             }
@@ -63,6 +65,16 @@ final class ApiDescriptions {
                 .map(name ->
                         "- `" + name + "`: " + fields.getString(operation + " " + name, fields.getString(name)) + ".")
                 .collect(Collectors.joining("\n", "Selected fields:\n\n", ""));
+    }
+
+    /** A Markdown table of the alerts that have two names. */
+    private static String alertNames() {
+        return AlertNames.renamed().entrySet().stream()
+                .map(names -> "| `" + names.getKey() + "` | `" + names.getValue() + "` |")
+                .collect(Collectors.joining(
+                        "\n",
+                        "\n\nThe two names differ for these alerts:\n\n| `name` | `alert` |\n| --- | --- |\n",
+                        ""));
     }
 
     private void describe(String operation, JsonObject parameter) {

@@ -19,8 +19,14 @@ class ApiDescriptionsTest {
     }
 
     @Test
+    void listsBothNamesOfAlerts() {
+        assertThat(described("GET /admin/alerts").getString("description"))
+                .contains("| `group_stalled` | `standstill` |");
+    }
+
+    @Test
     void prefersTheExplanationForTheOperation() {
-        assertThat(described("GET /admin/dead-letters/{topic}/letters").getString("description"))
+        assertThat(described("GET /admin/dead-letters/{topic}/records").getString("description"))
                 .contains("`cut`: Whether the text");
         assertThat(described("POST /admin/mirrors").getString("description"))
                 .contains("`cut`: Number of local records");

@@ -124,10 +124,17 @@ class HttpAlertsTest {
                 assertThat(alert.getJsonObject("labels").getString("group")).isEqualTo("gone");
                 assertThat(posted.get(1).getString("text")).contains("gone");
 
-                http.post("/admin/alerts/mutes", "{\"alert\":\"no-owner\",\"subject\":\"gone\",\"hours\":1}");
+                http.post(
+                        "/admin/alerts/mutes",
+                        "{\"alert\":\"unassigned_partitions\",\"subject\":\"gone\",\"hours\":1}");
                 JsonObject muted =
                         http.get("/admin/alerts").json().getJsonArray("alerts").getJsonObject(0);
                 assertThat(muted.getBoolean("muted")).isTrue();
+                assertThat(muted.getString("alert")).isEqualTo("no-owner");
+                assertThat(muted.getString("name")).isEqualTo("unassigned_partitions");
+                assertThat(alert.getJsonObject("labels").getMap())
+                        .containsEntry("alertname", "no-owner")
+                        .containsEntry("name", "unassigned_partitions");
                 assertThat(muted.getLong("muted_until_ms")).isPositive();
                 Await.until("a muted alert is over for others", () -> posted.size() > 2);
                 assertThat(posted.get(2).getString("status")).isEqualTo("resolved");

@@ -150,6 +150,32 @@ class HttpDeadLettersTest {
     }
 
     @Test
+    void recordsIsTheStandardNameOfLetters() throws Exception {
+        reject("aliased", 3);
+        String dlq = "/admin/dead-letters/dlq.aliased";
+        String first = "[{\"partition\":0,\"offset\":0}]";
+
+        JsonArray listed = http.get(dlq + "/records").json().getJsonArray("records");
+        assertThat(listed)
+                .hasSize(3)
+                .isEqualTo(http.get(dlq + "/letters").json().getJsonArray("letters"));
+        assertThat(http.get(dlq).json().getJsonArray("reasons").getJsonObject(0).getMap())
+                .containsEntry("records", 1)
+                .containsEntry("letters", 1);
+
+        Answer both = http.post(dlq + "/discard", "{\"records\":" + first + ",\"letters\":" + first + "}");
+        assertThat(both.status()).isEqualTo(422);
+        assertThat(both.body()).contains("not both");
+
+        String one = "{\"records\":" + first + "}";
+        assertThat(post(dlq + "/redrive?dry_run=true", one).json().getLong("records"))
+                .isEqualTo(1);
+        assertThat(post(dlq + "/discard", one).json().getMap())
+                .containsEntry("records", 1)
+                .containsEntry("letters", 1);
+    }
+
+    @Test
     void aLetterGoesBackToItsGroupInItsPlace() throws Exception {
         reject("mended", 3);
         String redrive = "/admin/dead-letters/dlq.mended/redrive";
@@ -169,7 +195,10 @@ class HttpDeadLettersTest {
         assertThat(letter.getString("error")).isEqualTo("reason 1");
         assertThat(letter.getJsonObject("value").getString("text")).isEqualTo("v1");
         assertThat(plan.getJsonArray("in_place"))
-                .containsExactly(new JsonObject().put("group", "mended").put("letters", 1));
+                .containsExactly(new JsonObject()
+                        .put("group", "mended")
+                        .put("letters", 1)
+                        .put("records", 1));
         assertThat(done.getLong("redriven")).isEqualTo(1);
         assertThat(record.getString("value")).isEqualTo("v1");
         assertThat(record.getLong("offset")).isEqualTo(1);

@@ -121,7 +121,7 @@ public final class BrokerDecisions {
         if (replicas > 0) {
             return refuse(
                     Reason.INVALID_REQUEST,
-                    ("Broker %d still hosts replicas of %d partitions. Reassign them first with 'millrace node"
+                    ("Broker %d still hosts replicas of %d partitions. Reassign them first with 'millrace broker"
                                     + " drain %d'.")
                             .formatted(nodeId, replicas, nodeId));
         }

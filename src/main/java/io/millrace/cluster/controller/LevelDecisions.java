@@ -85,7 +85,7 @@ public final class LevelDecisions {
         if (!away.isEmpty()) {
             sentence.add(nodes(away)
                     + " unreachable, so the version is unknown. Start each unreachable broker, or remove it from"
-                    + " the cluster with 'millrace node remove'.");
+                    + " the cluster with 'millrace broker remove'.");
         }
         return String.join(" ", sentence);
     }

@@ -121,6 +121,7 @@ public final class AlertBoard {
             all.addAll(silent(answers.unanswered()));
             MutedAlerts muted = MutedAlerts.of(configs.effective().alerts().muted());
             List<JsonObject> marked = all.stream()
+                    .map(alert -> alert.copy().put("name", Alerts.name(alert)))
                     .map(alert -> muted.of(alert, nowMs.getAsLong())
                             .map(mute -> alert.copy()
                                     .put("muted", true)

@@ -73,6 +73,7 @@ record AlertNews(List<JsonObject> raised, List<JsonObject> over) {
     private static JsonObject toJson(JsonObject alert, String status, String clusterId) {
         JsonObject labels = new JsonObject()
                 .put("alertname", Alerts.kind(alert))
+                .put("name", Alerts.name(alert))
                 .put("severity", alert.getString("severity"))
                 .put("cluster", clusterId);
         for (String label : List.of("group", "broker")) {

@@ -10,6 +10,7 @@ import static io.millrace.security.access.Operation.DESCRIBE;
 import io.millrace.cluster.ClusterImage;
 import io.millrace.cluster.controller.AlterConfig;
 import io.millrace.cluster.controller.ConfigOperation;
+import io.millrace.common.AlertNames;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.JsonFields;
@@ -87,7 +88,7 @@ public final class AlertResource {
      */
     private Future<ApiReply> mute(ApiRequest request) {
         JsonFields body = request.json();
-        String kind = body.requiredText("alert");
+        String kind = AlertNames.earlier(body.requiredText("alert"));
         String subject = body.text("subject").orElse("");
         Optional<Long> untilMs = body.number("hours", 1, MAX_HOURS).map(hours -> nowMs.getAsLong() + hours * HOUR_MS);
         body.end();
@@ -95,15 +96,19 @@ public final class AlertResource {
         return change(kind, subject, Optional.of(mute))
                 .map(done -> ApiReply.json(new JsonObject()
                         .put("alert", kind)
+                        .put("name", AlertNames.standard(kind))
                         .put("subject", subject)
                         .put("muted_until_ms", untilMs.orElse(null))));
     }
 
     private Future<ApiReply> unmute(ApiRequest request) {
-        String kind = request.queryParameter("alert").orElse("");
+        String kind = AlertNames.earlier(request.queryParameter("alert").orElse(""));
         String subject = request.queryParameter("subject").orElse("");
         return change(kind, subject, Optional.empty())
-                .map(done -> ApiReply.json(new JsonObject().put("alert", kind).put("subject", subject)));
+                .map(done -> ApiReply.json(new JsonObject()
+                        .put("alert", kind)
+                        .put("name", AlertNames.standard(kind))
+                        .put("subject", subject)));
     }
 
     /** Replaces the entries for the same alert, and drops expired entries. */
@@ -113,7 +118,7 @@ public final class AlertResource {
                 ",",
                 MutedAlerts.of(configs.effective().alerts().muted()).mutes().stream()
                         .filter(mute -> mute.isOver(nowMs.getAsLong())
-                                || (mute.kind().equals(kind) && mute.subject().equals(subject)))
+                                || (mute.isFor(kind) && mute.subject().equals(subject)))
                         .map(MutedAlerts.Mute::write)
                         .toList());
         if (!gone.isEmpty()) {

@@ -1,5 +1,6 @@
 package io.millrace.http.alert;
 
+import io.millrace.common.AlertNames;
 import io.millrace.common.text.Amounts;
 import io.vertx.core.json.JsonObject;
 import java.util.Comparator;
@@ -56,6 +57,11 @@ final class Alerts {
 
     static String kind(JsonObject alert) {
         return alert.getString("alert");
+    }
+
+    /** Returns the standard name. It is derived from {@code alert}, because older brokers report no other name. */
+    static String name(JsonObject alert) {
+        return AlertNames.standard(kind(alert));
     }
 
     /** Returns the alert's group or broker, or an empty string for a cluster-wide alert. */

@@ -1,5 +1,6 @@
 package io.millrace.http.alert;
 
+import io.millrace.common.AlertNames;
 import io.vertx.core.json.JsonObject;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
@@ -26,6 +27,11 @@ record MutedAlerts(List<Mute> mutes) {
     record Mute(String kind, String subject, Optional<Long> untilMs) {
         boolean isOver(long nowMs) {
             return untilMs.filter(until -> until <= nowMs).isPresent();
+        }
+
+        /** Returns whether this entry is for the alert. Each of them can use either name. */
+        boolean isFor(String name) {
+            return AlertNames.standard(kind).equals(AlertNames.standard(name));
         }
 
         String write() {
@@ -60,7 +66,7 @@ record MutedAlerts(List<Mute> mutes) {
     /** Returns the entry that currently mutes an alert, if any. */
     Optional<Mute> of(JsonObject alert, long nowMs) {
         return mutes.stream()
-                .filter(mute -> mute.kind().equals(Alerts.kind(alert)))
+                .filter(mute -> mute.isFor(Alerts.kind(alert)))
                 .filter(mute -> mute.subject().equals(Alerts.subject(alert)))
                 .filter(mute -> !mute.isOver(nowMs))
                 .findFirst();

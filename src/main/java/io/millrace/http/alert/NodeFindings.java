@@ -156,7 +156,8 @@ public final class NodeFindings {
                         Alerts.CRITICAL,
                         "Broker " + nodeId + " is not ready: " + check.name() + " " + check.detail() + "."));
             } else if (check.good() && notice != null) {
-                found.add(Alerts.of(notice, Alerts.NOTICE, "Broker " + nodeId + " is " + Quoted.ended(check.detail())));
+                String verb = check.name().equals("issuer") ? " reports an identity provider error: " : " is ";
+                found.add(Alerts.of(notice, Alerts.NOTICE, "Broker " + nodeId + verb + Quoted.ended(check.detail())));
             }
         }
         return found;

@@ -78,14 +78,14 @@ final class GroupLetters {
         routes.post(
                         "/admin/groups/{group}/dead-letters",
                         onGroup(READ),
-                        forwarded.byOwner(
+                        RecordsAlias.counting(forwarded.byOwner(
                                 "group-dead-letters",
                                 request -> coordinators
                                         .ofGroup(request.pathParameter("group"))
                                         .map(outcome ->
                                                 Problems.valueOf(outcome).nodeId()),
                                 TIMEOUT_MS,
-                                this::write),
+                                this::write)),
                         "dry_run")
                 .takes(object().needs("topic", text())
                         .needs("partition", number())

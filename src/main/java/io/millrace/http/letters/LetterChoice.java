@@ -25,14 +25,19 @@ record LetterChoice(Map<Integer, TreeSet<Long>> chosen, String filter, boolean a
     /** A record that has returned to the DLQ this many times is likely to return again. */
     static final int TOO_OFTEN = 3;
 
-    private static final String RECORDS_FIELD = "letters";
     private static final int MAX_CHOSEN = 1_000;
     /** A redrive task is stored as offset commit metadata, which is limited to 4,096 characters. */
     private static final int MAX_FILTER_CHARS = 1_500;
 
     static LetterChoice read(JsonFields body) {
         Map<Integer, TreeSet<Long>> chosen = new TreeMap<>();
-        List<JsonFields> letters = body.objects(RECORDS_FIELD);
+        if (body.has(RecordsAlias.STANDARD) && body.has(RecordsAlias.EARLIER)) {
+            throw new RequestRefused(
+                    ProblemCode.UNPROCESSABLE,
+                    "Specify either \"records\" or its alias \"" + RecordsAlias.EARLIER + "\", not both.");
+        }
+        List<JsonFields> letters =
+                body.objects(body.has(RecordsAlias.STANDARD) ? RecordsAlias.STANDARD : RecordsAlias.EARLIER);
         for (JsonFields letter : letters) {
             chosen.computeIfAbsent(
                             (int) letter.requiredNumber("partition", 0, Integer.MAX_VALUE),
@@ -45,7 +50,7 @@ record LetterChoice(Map<Integer, TreeSet<Long>> chosen, String filter, boolean a
         if ((letters.isEmpty() ? 0 : 1) + (filter.isEmpty() ? 0 : 1) + (all ? 1 : 0) != 1) {
             throw new RequestRefused(
                     ProblemCode.UNPROCESSABLE,
-                    "Select the DLQ records with \"" + RECORDS_FIELD + "\":[{\"partition\":0,\"offset\":7}],"
+                    "Select the DLQ records with \"" + RecordsAlias.STANDARD + "\":[{\"partition\":0,\"offset\":7}],"
                             + " \"filter\":\"headers['dlq.reason'] == 'rejected'\", or \"all\":true.");
         }
         if (filter.length() > MAX_FILTER_CHARS) {

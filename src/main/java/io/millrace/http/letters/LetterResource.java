@@ -48,8 +48,10 @@ final class LetterResource {
     /** The maximum number of records that a plan counts. */
     private static final long MAX_COUNTED = 100_000;
 
-    private static final BodySchema CHOICE = object().with(
-                    "letters", listOf(object().needs("partition", number()).needs("offset", number())))
+    private static final JsonObject RECORDS =
+            listOf(object().needs("partition", number()).needs("offset", number()));
+    private static final BodySchema CHOICE = object().with(RecordsAlias.STANDARD, RECORDS)
+            .with(RecordsAlias.EARLIER, RECORDS)
             .with("filter", text())
             .with("all", flag())
             .with("again", flag())
@@ -94,7 +96,7 @@ final class LetterResource {
         routes.post(
                         topic + "/redrive",
                         onTopic(ALTER).and(onCluster(ALTER)),
-                        owned("letter-redrive", askers.waiting(this::redrive)),
+                        RecordsAlias.selecting(owned("letter-redrive", askers.waiting(this::redrive))),
                         "dry_run")
                 .undelivered(left)
                 .takes(CHOICE.with("to", oneOf("auto", "group", "source", "topic"))
@@ -105,7 +107,7 @@ final class LetterResource {
                 .post(
                         topic + "/discard",
                         onTopic(ALTER),
-                        owned("letter-discard", askers.waiting(this::discard)),
+                        RecordsAlias.selecting(owned("letter-discard", askers.waiting(this::discard))),
                         "dry_run")
                 .undelivered(left)
                 .takes(CHOICE);

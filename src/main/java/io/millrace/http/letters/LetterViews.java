@@ -56,18 +56,23 @@ final class LetterViews {
 
     void addTo(RouteTable.Builder routes) {
         routes.get("/admin/dead-letters", onCluster(DESCRIBE), this::list)
-                .get("/admin/dead-letters/{topic}", onTopic(READ), askers.waiting(this::describe))
-                .undelivered(askers::left)
                 .get(
-                        "/admin/dead-letters/{topic}/letters",
+                        "/admin/dead-letters/{topic}",
                         onTopic(READ),
-                        askers.waiting(this::letters),
-                        "filter",
-                        "state",
-                        "partition",
-                        "offset",
-                        "limit")
+                        RecordsAlias.counting(askers.waiting(this::describe)))
                 .undelivered(askers::left);
+        for (String field : List.of(RecordsAlias.STANDARD, RecordsAlias.EARLIER)) {
+            routes.get(
+                            "/admin/dead-letters/{topic}/" + field,
+                            onTopic(READ),
+                            askers.waiting((request, asker) -> letters(request, asker, field)),
+                            "filter",
+                            "state",
+                            "partition",
+                            "offset",
+                            "limit")
+                    .undelivered(askers::left);
+        }
     }
 
     private Future<ApiReply> list(ApiRequest request) {
@@ -137,7 +142,7 @@ final class LetterViews {
                         }));
     }
 
-    private Future<ApiReply> letters(ApiRequest request, Asker asker) {
+    private Future<ApiReply> letters(ApiRequest request, Asker asker, String field) {
         TopicRegistration topic = topics.find(request.pathParameter("topic"));
         int limit = (int) request.queryNumber("limit", DEFAULT_LIMIT, 1, MAX_LIMIT);
         int partition =
@@ -161,7 +166,7 @@ final class LetterViews {
                     .walk(part -> show(part, found, asker.rights()))
                     .map(complete -> ApiReply.json(new JsonObject()
                             .put("topic", topic.name())
-                            .put("letters", new JsonArray(found))
+                            .put(field, new JsonArray(found))
                             .put(
                                     "next",
                                     complete

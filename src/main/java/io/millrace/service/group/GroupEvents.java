@@ -1,5 +1,6 @@
 package io.millrace.service.group;
 
+import io.millrace.common.AlertNames;
 import io.millrace.coordinator.group.command.Rebalance;
 import io.millrace.coordinator.group.watch.GroupAlert;
 import io.millrace.coordinator.group.watch.GroupAlerts;
@@ -12,7 +13,7 @@ import io.vertx.core.json.JsonObject;
  *
  * <pre>
  *  rebalance: {"group", "generation", "began_ms", "took_ms", "members", "reasons": [], "trouble"}
- *  alert:     {"alert", "group", "raised": true or false, "message", "raised_ms"}
+ *  alert:     {"alert", "name", "group", "raised": true or false, "message", "raised_ms"}
  * </pre>
  */
 final class GroupEvents {
@@ -45,6 +46,7 @@ final class GroupEvents {
     private static JsonObject json(GroupAlert alert, boolean raised) {
         return new JsonObject()
                 .put("alert", alert.kind().label())
+                .put("name", AlertNames.standard(alert.kind().label()))
                 .put("group", alert.groupId())
                 .put("raised", raised)
                 .put("message", alert.message())

@@ -61,7 +61,7 @@ class LevelDecisionsTest {
     void refusesWhatNodesThatAreAwayMayNotFollow() {
         Outcome<List<MetadataChange>> outcome = LevelDecisions.admit(three, List.of(ROLE), Map.of(1, THIS, 2, THIS));
 
-        assertUnsupported(outcome, "Roles cannot be changed", "Broker 3 is unreachable", "millrace node remove");
+        assertUnsupported(outcome, "Roles cannot be changed", "Broker 3 is unreachable", "millrace broker remove");
     }
 
     @Test

@@ -9,6 +9,16 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class MutedAlertsTest {
+    @Test
+    void acceptEitherNameOfAnAlert() {
+        JsonObject stalled =
+                Alerts.of("standstill", Alerts.WARNING, "It is stalled.").put("group", "g");
+
+        assertThat(MutedAlerts.of(List.of("standstill:g")).of(stalled, 0)).isPresent();
+        assertThat(MutedAlerts.of(List.of("group_stalled:g")).of(stalled, 0)).isPresent();
+        assertThat(MutedAlerts.of(List.of("lag:g")).of(stalled, 0)).isEmpty();
+    }
+
     private static JsonObject lagOf(String group) {
         return Alerts.of("lag", Alerts.WARNING, "It lags.").put("group", group).put("broker", 1);
     }
