@@ -105,7 +105,6 @@ final class MirrorBackCommand implements Callable<Integer> {
     private ClientOptions options = new ClientOptions();
 
     private long written;
-    private long deleted;
     private String waitingFor = "";
 
     MirrorBackCommand(Console console, Clock clock) {
@@ -180,12 +179,8 @@ final class MirrorBackCommand implements Callable<Integer> {
                 begun |= !found.growing().isEmpty(); // The new partitions may not have leaders yet.
                 back.begin(found.partitions());
                 begun = true;
-                try {
-                    if (write(back, verifier, found, skipped)) {
-                        return;
-                    }
-                } finally {
-                    deleted += back.deleted();
+                if (write(back, verifier, found, skipped)) {
+                    return;
                 }
             } catch (ExecutionException | KafkaException failed) {
                 Optional<String> passing = PassingTrouble.of(failed);
@@ -219,7 +214,7 @@ final class MirrorBackCommand implements Callable<Integer> {
             Map<String, Map<TopicPartition, OffsetAndMetadata>> committed =
                     positions(verifier.topics().here());
             List<Difference> unmoved = back.bringPositions(committed);
-            long lost = deleted + back.deleted();
+            long lost = back.deleted();
             console.note("Replicated " + Wording.count(written, "record") + " back, lag: " + back.missing() + "."
                     + (lost == 0 ? "" : " " + lost + " offsets were deleted here before they were replicated."));
             if (!done) {
@@ -255,7 +250,7 @@ final class MirrorBackCommand implements Callable<Integer> {
             return false;
         }
         differences.addAll(unmoved);
-        long lost = deleted + back.deleted();
+        long lost = back.deleted();
         if (lost > 0) {
             differences.add(Difference.different(
                     Check.RECORDS, lost + " offsets were deleted here before they were replicated."));

@@ -38,7 +38,11 @@ record Parting(
      * earlier run's progress is used only if it began at the current divergence offset; otherwise the topic may have
      * been mirrored from the other cluster again since.
      */
-    void seek(Set<TopicPartition> partitions, OffsetsThere offsets, ForeignWrites foreign)
+    void seek(
+            Set<TopicPartition> partitions,
+            OffsetsThere offsets,
+            ForeignWrites foreign,
+            Map<TopicPartition, Long> deleted)
             throws ExecutionException, InterruptedException {
         Map<TopicPartition, ListOffsetsResultInfo> ends = ends(partitions, IsolationLevel.READ_UNCOMMITTED);
         Map<TopicPartition, OffsetAndMetadata> before = there.listConsumerGroupOffsets(WayBack.GROUP)
@@ -67,6 +71,7 @@ record Parting(
             here.seek(partition, new OffsetAndMetadata(next.offset()));
             offsets.begin(partition, next.metadata(), next.offset(), end);
             foreign.begin(partition, WayBackGroup.written(next.metadata()), end);
+            deleted.put(partition, WayBackGroup.deletedOffsets(next.metadata()));
         }
     }
 

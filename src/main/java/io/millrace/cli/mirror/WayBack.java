@@ -64,7 +64,7 @@ final class WayBack implements AutoCloseable {
     private final KafkaProducer<byte[], byte[]> writer;
     private final OffsetsThere offsets = new OffsetsThere();
     private final ForeignWrites foreign;
-    private long deleted;
+    private final Map<TopicPartition, Long> deleted = new HashMap<>();
 
     /** A sent record, with the next local offset. */
     private record Sent(TopicPartition partition, long next, Future<RecordMetadata> there) {}
@@ -109,7 +109,8 @@ final class WayBack implements AutoCloseable {
     void begin(Set<TopicPartition> partitions) throws ExecutionException, InterruptedException {
         writer.initTransactions(); // This fences any other instance and aborts its open transaction.
         reader.assign(partitions);
-        new Parting(reader, adminThere, () -> reader(here), () -> reader(there)).seek(partitions, offsets, foreign);
+        new Parting(reader, adminThere, () -> reader(here), () -> reader(there))
+                .seek(partitions, offsets, foreign, deleted);
     }
 
     /** Writes back the next records, waiting briefly for some, and returns their number. */
@@ -153,7 +154,8 @@ final class WayBack implements AutoCloseable {
             positions.put(
                     partition,
                     new OffsetAndMetadata(
-                            reader.position(partition), WayBackGroup.with(offsets.marks(partition), written)));
+                            reader.position(partition),
+                            WayBackGroup.with(offsets.marks(partition), written, deleted.getOrDefault(partition, 0L))));
         }
         writer.sendOffsetsToTransaction(positions, reader.groupMetadata());
         writer.commitTransaction();
@@ -185,7 +187,7 @@ final class WayBack implements AutoCloseable {
                     throw gone; // The position is past the log end: this cluster has lost records.
                 }
                 reader.seek(partition.getKey(), start);
-                deleted += start - partition.getValue();
+                deleted.merge(partition.getKey(), start - partition.getValue(), Long::sum);
             }
             return ConsumerRecords.empty();
         }
@@ -193,7 +195,7 @@ final class WayBack implements AutoCloseable {
 
     /** Returns how many offsets were deleted here before they could be written back. */
     long deleted() {
-        return deleted;
+        return deleted.values().stream().mapToLong(Long::longValue).sum();
     }
 
     /** Returns the number of records not yet written back, including transaction markers. */

@@ -4,8 +4,8 @@ import java.util.Optional;
 
 /**
  * The group in which {@code mirror back} stores its progress at the cluster that it writes to. The metadata of a committed offset is the
- * cut-over offset, followed by pairs {@code here:there}. The last pair repeats the first with two more fields, {@code
- * here:there:end:foreign}, which older versions ignore. Stateless.
+ * cut-over offset, followed by pairs {@code here:there}. The last pair repeats the first with three more fields, {@code
+ * here:there:end:foreign:deleted}, which older versions ignore. Stateless.
  */
 public final class WayBackGroup {
     public static final String ID = "millrace-way-back";
@@ -26,13 +26,24 @@ public final class WayBackGroup {
     }
 
     /** Adds to metadata that has at least one pair. */
-    public static String with(String metadata, Written written) {
-        return metadata + " " + metadata.split(" ", 3)[1] + ":" + written.end() + ":" + written.foreign();
+    public static String with(String metadata, Written written, long deletedOffsets) {
+        return metadata + " " + metadata.split(" ", 3)[1] + ":" + written.end() + ":" + written.foreign() + ":"
+                + deletedOffsets;
+    }
+
+    /** The number of offsets that were deleted before they were replicated back. Older versions did not record it. */
+    public static long deletedOffsets(String metadata) {
+        String[] fields = lastFields(metadata);
+        return fields.length < 5 ? 0 : Long.parseLong(fields[4]);
+    }
+
+    private static String[] lastFields(String metadata) {
+        return metadata.substring(metadata.lastIndexOf(' ') + 1).split(":", -1);
     }
 
     /** Empty before the first record, and for metadata of an older version. */
     public static Optional<Written> written(String metadata) {
-        String[] fields = metadata.substring(metadata.lastIndexOf(' ') + 1).split(":", -1);
+        String[] fields = lastFields(metadata);
         return fields.length < 4
                 ? Optional.empty()
                 : Optional.of(new Written(Long.parseLong(fields[2]), Long.parseLong(fields[3])));

@@ -57,7 +57,7 @@ class OffsetsThereTest {
     @Test
     void readsTheSameOffsetsFromProgressWithAndWithoutWhatWasWritten() {
         String older = "100 120:123 110:112";
-        String newer = WayBackGroup.with(older, new Written(134, 2));
+        String newer = WayBackGroup.with(older, new Written(134, 2), 7);
 
         offsets.begin(ORDERS, newer, 130, 135);
 
@@ -65,6 +65,8 @@ class OffsetsThereTest {
         assertThat(offsets.of(ORDERS, 115)).isEqualTo(112);
         assertThat(offsets.of(ORDERS, 125)).isEqualTo(123);
         assertThat(WayBackGroup.writtenAtMost(130, newer)).isEqualTo(new Written(134, 2));
+        assertThat(WayBackGroup.deletedOffsets(newer)).isEqualTo(7);
+        assertThat(WayBackGroup.deletedOffsets(older)).isZero();
         assertThat(WayBackGroup.writtenAtMost(130, older)).isEqualTo(new Written(134, 0));
     }
 }

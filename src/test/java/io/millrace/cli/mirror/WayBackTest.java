@@ -160,6 +160,12 @@ class WayBackTest {
                 writeAll(back);
                 assertThat(back.deleted()).isEqualTo(3);
             }
+            try (WayBack later = wayBack(old, here)) {
+                writeAll(later);
+                assertThat(later.deleted())
+                        .as("a later run reports the same loss")
+                        .isEqualTo(3);
+            }
 
             assertThat(CommittedReader.read(old.bootstrap(), "orders", 1))
                     .containsExactly(Stream.concat(
