@@ -187,6 +187,7 @@ final class WayBack implements AutoCloseable {
                     throw gone; // The position is past the log end: this cluster has lost records.
                 }
                 reader.seek(partition.getKey(), start);
+                offsets.add(partition.getKey(), start, offsets.of(partition.getKey(), partition.getValue()));
                 deleted.merge(partition.getKey(), start - partition.getValue(), Long::sum);
             }
             return ConsumerRecords.empty();

@@ -10,9 +10,9 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.Comparator;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 
@@ -34,6 +34,7 @@ final class ConsumerNotes implements ShareHub.Notes {
     /** The field with a snapshot's version. The higher version wins. */
     private static final String TURN = "turn";
 
+    private static final int MAX_SKIPPED_NOTES = 64;
     private static final int CONSUMER_BYTES = 6 << 10;
     private static final int HEAP_PER_JSON_BYTE = 12;
 
@@ -66,15 +67,19 @@ final class ConsumerNotes implements ShareHub.Notes {
     }
 
     /**
-     * Evicts the oldest snapshots of consumers that are not hosted here until the bytes fit. Returns whether they do.
+     * Evicts the oldest notes of consumers that do not run here until the bytes fit. Returns whether they do. The notes of running consumers move to the
+     * end, so that the next call does not scan them again.
      */
     boolean makeSpace(long bytes) {
-        Iterator<Kept> oldest = notes.values().iterator();
-        while ((notes.size() > maxNotes || !heap.admits(bytes)) && oldest.hasNext()) {
-            Kept kept = oldest.next();
-            if (!isLive.test(kept.note().getString("group"), kept.note().getString("name"))) {
-                oldest.remove();
-                heap.add(-kept.heapBytes());
+        int skipsLeft = Math.min(notes.size(), MAX_SKIPPED_NOTES);
+        while ((notes.size() > maxNotes || !heap.admits(bytes)) && !notes.isEmpty() && skipsLeft > 0) {
+            String key = notes.keySet().iterator().next();
+            Kept oldest = Objects.requireNonNull(notes.remove(key));
+            if (isLive.test(oldest.note().getString("group"), oldest.note().getString("name"))) {
+                notes.put(key, oldest);
+                skipsLeft--;
+            } else {
+                heap.add(-oldest.heapBytes());
             }
         }
         return heap.admits(bytes);
