@@ -160,8 +160,8 @@ class HttpDeadLettersTest {
                 .hasSize(3)
                 .isEqualTo(http.get(dlq + "/letters").json().getJsonArray("letters"));
         assertThat(http.get(dlq).json().getJsonArray("reasons").getJsonObject(0).getMap())
-                .containsEntry("records", 1)
-                .containsEntry("letters", 1);
+                .containsEntry("records", 2)
+                .containsEntry("letters", 2);
 
         Answer both = http.post(dlq + "/discard", "{\"records\":" + first + ",\"letters\":" + first + "}");
         assertThat(both.status()).isEqualTo(422);
